@@ -24,6 +24,8 @@ audit.archive 1 @1,2,3
 legacy.clicks 6 @1,4,5
 search.index 4 @1,4,5
 warehouse.exports 18 @1,2,3
+$(printf 'fraud-detection-prod-%s-KSTREAM-AGGREGATE-STATE-STORE-%s-changelog 1 @1,2,3\n' \
+    v1 0000000003 v1 0000000013 v2 0000000003 v2 0000000013)
 END
     say "writing records"
     "$sandbox" fill audit.archive 30000000

@@ -64,12 +64,7 @@ static bool has_history(const struct console *co)
 
 static bool is_in_menu(const struct console *co)
 {
-	return co->pr.kind == PROMPT_MENU;
-}
-
-static const char *edit_label(const struct console *co)
-{
-	return "edit";
+	return co->pr.kind == PROMPT_MENU || co->world.facts.form->choice.kind != CHOICE_CLOSED;
 }
 
 static const char *matrix_label(const struct console *co)

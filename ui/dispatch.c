@@ -163,7 +163,7 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 	re = console_prompt_edit(co, ev);
 
 	if (re == PROMPT_COMPLETE)
-		re = prompt_complete(&co->pr, console_candidates, co) ? PROMPT_EDITED : PROMPT_MOVED;
+		re = prompt_complete(&co->pr, 0, console_candidates, co) ? PROMPT_EDITED : PROMPT_MOVED;
 	switch (re) {
 	case PROMPT_EDITED:
 		if (co->pr.kind == PROMPT_FILTER)
@@ -284,6 +284,7 @@ void console_key(struct console *co, const struct term_event *ev)
 	if (!co->seen.is_outdated)
 		console_note_row(co);
 	console_take_key(co, ev);
+	console_keep_topic_filter(co);
 	console_form_follow(co);
 	planner_follow_cursor(co);
 	if (ev->key != KEYS_RESIZE)

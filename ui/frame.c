@@ -155,7 +155,10 @@ static void frame_footer(const struct console *co, const struct layout *lo)
 	struct plan_footer footer = planner_footer(co);
 	int lines = frame_footer_lines(footer, lo);
 	bool has_hint = footer.hint.text && (lines > 1 || !footer.text.text);
+	int choice_lines = planner_choice_lines(co, lo->content_height);
 
+	if (choice_lines > 0)
+		planner_choice_paint(co, lo->message - choice_lines, choice_lines);
 	if (footer.text.text) {
 		int used = paragraph_lines(lo->width, lines - has_hint, footer.text.text);
 
@@ -163,23 +166,6 @@ static void frame_footer(const struct console *co, const struct layout *lo)
 	}
 	if (has_hint)
 		canvas_put_cell(1, lo->message - 1, lo->width - 1, STYLE_NORMAL, footer.hint);
-}
-
-/* Paints the line editor over the cell that is being edited. False if there is none, or no room. */
-static bool frame_cell_editor(const struct console *co, const struct layout *lo)
-{
-	const struct screen *sc = screens_top(&co->st);
-	const struct lineedit *le = &co->pr.le;
-	int col = planner_edited_column(co), need = canvas_columns(le->text) + 1, width = 0;
-	int x = col < 0 ? -1 : tablewin_column_x(&sc->tw, screen_table(sc), sc->rect.width, (size_t)col, &width);
-	int y = sc->rect.y + sc->table_y + 1 + (int)(sc->tw.row - sc->tw.top);
-
-	if (x < 0 || x + need > sc->rect.width)
-		return false;
-	canvas_put(x, y, need > width ? need : width, STYLE_STRONG, le->text);
-	canvas_cursor(x + (int)utf8_columnsn(le->text, le->at), y);
-	canvas_put(1, lo->message, lo->width - 1, STYLE_DIM, co->pr.note);
-	return true;
 }
 
 /* ---- the last two lines --------------------------------------------------------------- */
@@ -254,8 +240,6 @@ static void frame_message(const struct console *co, const struct layout *lo)
 {
 	if (co->is_sorting || co->pr.kind != PROMPT_NONE || frame_has_state(co))
 		frame_clear(lo, lo->message, 1); /* it may show the progress */
-	if (frame_cell_editor(co, lo))
-		return;
 	if (co->is_sorting)
 		canvas_put(1, lo->message, lo->width - 1, STYLE_STRONG, "Sort by which column? Press its letter.");
 	else if (co->pr.kind != PROMPT_NONE)
@@ -300,7 +284,7 @@ static bool frame_place_panes(struct console *co)
 	if (lo.too_small)
 		return false;
 	int top = lo.title + (frame_banner(co, banner) && !frame_banner_covers_title(co));
-	int footer = frame_footer_lines(planner_footer(co), &lo);
+	int footer = frame_footer_lines(planner_footer(co), &lo) + planner_choice_lines(co, lo.content_height);
 	struct pane_room room = {
 		.progress = &work_list,
 		.terminal_height = lo.height,

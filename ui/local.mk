@@ -40,6 +40,7 @@ libui_a_SOURCES = \
 	ui/menu.h \
 	ui/plan/planner.c \
 	ui/plan/planner.h \
+	ui/plan/planner_choice.c \
 	ui/plan/planner_draft.c \
 	ui/plan/planner_edit.c \
 	ui/plan/planner_goal.c \

@@ -73,7 +73,11 @@ void shared_quit(struct console *co)
 
 void shared_filter(struct console *co, const char *typed)
 {
-	if (screens_top(&co->st)->type == &goal_page)
+	const struct view *view = screens_top(&co->st)->view;
+	bool has_many_brokers =
+		view->cl->n_brokers >= MANY_BROKERS && view->world->form->goal.job->columns[0];
+
+	if (view->type == &goal_page && !has_many_brokers)
 		console_show(co, &job_page);
 	console_filter_open(co, typed);
 }
@@ -82,7 +86,7 @@ void shared_shift(struct console *co, int columns)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (!planner_move_in_matrix(co, columns > 0))
+	if (!planner_move_in_row(co, columns > 0))
 		tablewin_shift(&sc->tw, screen_table(sc), (size_t)sc->rect.width, columns);
 }
 

@@ -113,7 +113,7 @@ struct options {
 	struct dir_size *dir_sizes;   /* owns plan.sizes */
 	const char *goal_arg;         /* of the goal's option */
 	const char *factor;           /* a goal, or a limit of --drain */
-	const char *to, *exclude_brokers, *exclude_topic, *tolerance, *max_bytes, *by;
+	const char *to, *exclude_brokers, *exclude_log_dirs, *exclude_topic, *tolerance, *max_bytes, *by;
 	bool rebalance, replace_lost, fix_racks, spread_leaders, ignores_racks, any_log_dir;
 	const char *plan_file, *topics_file, *output_file;
 	enum plan_use use;

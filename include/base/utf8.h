@@ -37,6 +37,7 @@ int utf8_cp_columns(int32_t cp);
 /* Columns that the *printable form* of the string takes. */
 size_t utf8_columns(const char *s);
 size_t utf8_columnsn(const char *s, size_t n);
+size_t utf8_columns_as(const char *s, size_t n, bool ascii);
 /* Where the character of byte `at` begins. */
 size_t utf8_begin(const char *s, size_t at);
 
@@ -54,15 +55,6 @@ void utf8_put_line(struct strbuf *out, const char *s, bool ascii);
  * column is "…" ("$" in ascii). A wide character or a mark is never torn, so fewer columns may be used.
  * Returns the columns used (never more). */
 size_t utf8_clip(struct strbuf *out, const char *s, size_t columns, bool ascii);
-
-/*
- * For names in a list or a sentence: the same, but what doesn't fit is left out of the middle, so that both ends stay visible. Byte `keep`
- * stays visible, too (0: no matter): where the name differs from the ones next to it, see utf8_difference. "team12.clic…nightly.v2",
- * "team12…-eu-2.n…htly.v2". Where a name has to be typed, show all of it instead.
- */
-size_t utf8_shorten(struct strbuf *out, const char *s, size_t columns, size_t keep, bool ascii);
-/* The first byte by which `s` differs from both of its neighbours in a sorted list (NULL: there is none). */
-size_t utf8_difference(const char *s, const char *before, const char *after);
 
 /* How many bytes of `s` fit into so many columns; a character is never torn. */
 size_t utf8_fit(const char *s, size_t columns);

@@ -15,6 +15,7 @@ libbase_a_SOURCES = \
 	include/base/mem.h \
 	include/base/oddchar.h \
 	include/base/secret.h \
+	include/base/shorten.h \
 	include/base/str.h \
 	include/base/strset.h \
 	include/base/thread.h \
@@ -32,6 +33,7 @@ libbase_a_SOURCES = \
 	src/base/mem.c \
 	src/base/oddchar.c \
 	src/base/secret.c \
+	src/base/shorten.c \
 	src/base/str.c \
 	src/base/strset.c \
 	src/base/thread.c \

@@ -165,7 +165,7 @@ size_t utf8_columns(const char *s)
 	return utf8_columnsn(s, strlen(s));
 }
 
-static size_t utf8_columns_as(const char *s, size_t n, bool ascii)
+size_t utf8_columns_as(const char *s, size_t n, bool ascii)
 {
 	size_t columns;
 
@@ -274,73 +274,9 @@ size_t utf8_clip(struct strbuf *out, const char *s, size_t columns, bool ascii)
 	return used + 1;
 }
 
-/* ---- shortening ---------------------------------------------------------- */
-
 size_t utf8_begin(const char *s, size_t at)
 {
 	while (at > 0 && ((unsigned char)s[at] & 0xC0) == 0x80)
 		at--;
 	return at;
-}
-
-/* Where the longest end of s[from..) begins that fits. */
-static size_t utf8_tail(const char *s, size_t from, size_t columns, bool ascii)
-{
-	size_t n = strlen(s), at = n;
-
-	while (at > from) {
-		size_t before = utf8_begin(s, at - 1);
-
-		if (utf8_columns_as(s + before, n - before, ascii) > columns)
-			break;
-		at = before;
-	}
-	return at;
-}
-
-size_t utf8_difference(const char *s, const char *before, const char *after)
-{
-	size_t most = 0;
-
-	for (int i = 0; i < 2; i++) {
-		const char *other = i == 0 ? before : after;
-		size_t n = 0;
-
-		while (other != NULL && s[n] && s[n] == other[n])
-			n++;
-		most = n > most ? n : most;
-	}
-	return utf8_begin(s, most);
-}
-
-/* Prints s[from..to), behind a sign for what is left out before it. Returns the columns. */
-static size_t utf8_put_part(struct strbuf *out, const char *s, size_t from, size_t to, bool ascii)
-{
-	if (from > 0)
-		strbuf_put(out, ascii ? UTF8_CUT_ASCII : utf8_ellipsis);
-	utf8_printable(out, s + from, to - from, ascii);
-	return (from > 0) + utf8_columns_as(s + from, to - from, ascii);
-}
-
-size_t utf8_shorten(struct strbuf *out, const char *s, size_t columns, size_t keep, bool ascii)
-{
-	enum { LEAST = 12 };
-	size_t n = strlen(s), used = utf8_columns_as(s, n, ascii), head, tail, from, part;
-
-	if (used <= columns || columns < LEAST)
-		return utf8_clip(out, s, columns, ascii);
-	head = utf8_walk(s, n, columns / 2, ascii, &used);
-	tail = utf8_tail(s, head, columns - 1 - used, ascii);
-	if (keep < head || keep >= tail)
-		return utf8_put_part(out, s, 0, head, ascii) + utf8_put_part(out, s, tail, n, ascii);
-	/* A quarter for the start and at most one for the end; between them where it differs, with a little of what is before that. */
-	head = utf8_walk(s, n, columns / 4, ascii, &used);
-	from = utf8_begin(s, keep - head > columns / 8 ? keep - columns / 8 : head);
-	used = utf8_put_part(out, s, 0, head, ascii);
-	if (utf8_tail(s, head, columns - used - 1, ascii) <= from)
-		return used + utf8_put_part(out, s, from, n, ascii);
-	tail = utf8_tail(s, from, columns / 4, ascii);
-	part = utf8_walk(s + from, tail - from, columns - used - 2 - utf8_columns_as(s + tail, n - tail, ascii), ascii, &head);
-	used += utf8_put_part(out, s, from, from + part, ascii);
-	return used + utf8_put_part(out, s, tail, n, ascii);
 }

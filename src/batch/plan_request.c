@@ -36,6 +36,7 @@ static const char *limit_value(const struct options *opt, int source, enum goal_
 	const char *values[GOAL_LIMITS] = {
 		[LIMIT_TO] = source == GOAL_TO ? NULL : opt->to,
 		[LIMIT_EXCLUDE_BROKERS] = opt->exclude_brokers,
+		[LIMIT_EXCLUDE_DIRS] = opt->exclude_log_dirs,
 		[LIMIT_TOLERANCE] = opt->tolerance,
 		[LIMIT_MAX_BYTES] = opt->max_bytes,
 		[LIMIT_EXCLUDE_TOPIC] = opt->exclude_topic,
@@ -271,7 +272,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	else if (opt->any_log_dir)
 		plan_use_any_dirs(rq->plan, job->cl);
 	if (rq->has_goal)
-		reversal_check(rq->plan, &rq->goal, job->cl, job->world.facts.runs, job->now);
+		reversal_check(rq->plan, &rq->goal, &rq->facts, job->world.facts.runs);
 	if (opt->output_file)
 		plan_add_origins(rq->plan, job->cl);
 	check_cluster_id(rq->plan, job);

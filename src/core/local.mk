@@ -13,6 +13,7 @@ libcore_a_SOURCES = \
 	include/core/change/intents.h \
 	include/core/change/joined.h \
 	include/core/change/move_commands.h \
+	include/core/change/name_part.h \
 	include/core/change/port_write.h \
 	include/core/change/record.h \
 	include/core/change/request.h \
@@ -189,6 +190,7 @@ libcore_a_SOURCES = \
 	src/core/change/guards.h \
 	src/core/change/intents.c \
 	src/core/change/joined.c \
+	src/core/change/name_part.c \
 	src/core/change/obstacle.c \
 	src/core/change/protection.c \
 	src/core/change/reader_check.c \

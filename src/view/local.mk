@@ -21,6 +21,7 @@ libview_a_SOURCES = \
 	include/view/list/duty_lines.h \
 	include/view/list/field.h \
 	include/view/list/form.h \
+	include/view/list/names.h \
 	include/view/list/page.h \
 	include/view/list/partition_strip.h \
 	include/view/list/query.h \
@@ -116,6 +117,7 @@ libview_a_SOURCES = \
 	src/view/list/form.c \
 	src/view/list/list.c \
 	src/view/list/list.h \
+	src/view/list/names.c \
 	src/view/list/page.c \
 	src/view/list/partition_strip.c \
 	src/view/list/query.c \
@@ -170,6 +172,7 @@ libview_a_SOURCES = \
 	src/view/plans/plan_list.c \
 	src/view/plans/plan_matrix.c \
 	src/view/plans/plan_progress.c \
+	src/view/plans/plan_slots.c \
 	src/view/plans/start_form.c \
 	src/view/polled/eligible_text.c \
 	src/view/polled/polled_text.c \

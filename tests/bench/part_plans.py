@@ -9,6 +9,8 @@ from terminal import both_consoles
 from turns import PROGRAMS, TOOLS, command_ms, figure, pick, scripted_brokers, take_turns
 from verdict import OURS, RELEASE, TIME, Peer, Row, compare_with_peer, number
 
+EDITED_ROW = r"(?m)^> \S+ +\d+ +\*"
+
 
 def plan_ms(program, source, *goal):
     return command_ms([program, "plan", *goal, *source, "--output", "plan", "--timeout", 120],
@@ -31,13 +33,13 @@ def rested_ms(console, key):
     return console.press(key)
 
 
-def list_edit(console):
-    """Types a replica list, accepts it, and undoes the edit."""
-    keys = [rested_ms(console, key) for key in "\r\x151,2,3\r"]
-    assert console.shows(r"> bench-.* 1,2,3 ")
+def list_edit(console, keys):
+    """Types a replica list, accepts it, and undoes the edit. An edited row has a star."""
+    times = [rested_ms(console, key) for key in keys + "\x151,2,3\r"]
+    assert console.shows(EDITED_ROW)
     undo = rested_ms(console, "u")
-    assert not console.shows(r"> bench-.* 1,2,3")
-    return {"all": sum(keys) + undo, "edit": max(keys)}
+    assert not console.shows(EDITED_ROW)
+    return sum(times) + undo
 
 
 def matrix_edit(console):
@@ -45,32 +47,34 @@ def matrix_edit(console):
     console.press("m")
     remove, add = "\r\r" if console.shows("Enter remove") else "-+"  # a release may have other keys
     keys = [rested_ms(console, key) for key in "d" + remove]
-    assert console.shows(r"> bench-.* 3>2 ")
+    assert console.shows(r"(?m)^> .* 3>2 ")
     keys += [rested_ms(console, key) for key in add + "uuujk"]
     console.press("m")
     return max(keys)
 
 
-def edits(consoles):
-    """A release that can't edit in its matrix makes the edit in its list."""
-    editors = []
-    for console in consoles.values():
-        console.press(f":plan {PLAN}\r")
-        console.wait(r"20,\d{3} partitions change")
-        if console.shows("L leader"):
-            editors.append(console)
-            console.press("m")
-    assert consoles[OURS] in editors
+def open_list(console):
+    """Returns the key that asks for a row's replicas. Releases up to ec9856a9 open the matrix."""
+    console.press(f":plan {PLAN}\r")
+    console.wait(r"\b20,\d{3} partitions change")
+    if console.shows(" REPLICAS "):
+        return "e"
+    console.press("m")
+    return "\r"
+
+
+def edits(consoles, rows="20,000 rows"):
+    typing_keys = {console: open_list(console) for console in consoles.values()}
 
     def measure(console):
-        took = list_edit(console)
-        if console in editors:
-            took["edit"] = matrix_edit(console)
-        return took
+        return {"all": list_edit(console, typing_keys[console]),
+                "list": max(rested_ms(console, key) for key in "jjkk"),
+                "matrix": matrix_edit(console)}
 
     samples = take_turns(21, measure, consoles)
-    yield figure("An edit and its undo, plan of 20,000 rows", TIME, pick(samples, "all"))
-    yield figure("A key in the matrix, 20,000 rows", TIME, pick(samples, "edit"))
+    yield figure(f"An edit and its undo, plan of {rows}", TIME, pick(samples, "all"))
+    yield figure(f"A key in the plan's list, {rows}", TIME, pick(samples, "list"))
+    yield figure(f"A key in the matrix, {rows}", TIME, pick(samples, "matrix"))
 
 
 def goal_key_ms(console):

@@ -27,17 +27,17 @@ keys 3 ':sort broker' Enter g Down Down R
 ok 'R proposes the broker under the cursor' wait_text -E '^ +3 .*\[x\] +- '
 keys Enter && wait_text '[Plan]'
 ok 'the drain is planned with sizes' wait_text -E '3 partitions change, [0-9.]+ [KM]iB to copy; 0 errors'
-keys m Enter C-u 1,1
-ok 'an error appears while typing' wait_text -E 'orders +0 +3,1 +1,1 .*error: broker 1 twice'
+keys m e C-u 1,1
+ok 'an error appears while typing' wait_text -E 'orders +0 +ERR .*error: broker 1 twice'
 keys BSpace 2
 ok '... and vanishes' wait_text '0 errors'
-keys Enter Down Enter && enter 1,4
-wait_text -E 'orders +1 +3,1 +1,4 '
+keys Enter Down e && enter 1,4
+wait_text -E 'orders +1 .*3 > 4'
 
 sandbox kill-broker 4
 printf 'create\t/admin/delete_topics/scratch\t\n' | sandbox zk-batch >/dev/null
-ok 'a broker that dies is an error in its row' wait_text -E 'orders +1 +3,1 +1,4 .*error: .*down'
-ok 'so is a deleted topic' wait_text -E 'scratch +0 +- .*error'
+ok 'a broker that dies is an error in its row' wait_text -E 'orders +1 .*3 ?> ?4.*error: .*down'
+ok 'so is a deleted topic' wait_text -E 'scratch +0 +ERR .*error'
 
 kill -KILL "$(console_pid)"
 console_also --zookeeper "$KAFOPS_ZK"
@@ -45,8 +45,8 @@ wait_text ' live ' && wait_text -E '3/. brokers' && wait_text orders
 keys 7 d
 ok 'after SIGKILL the menu offers the draft' wait_text -E '> Open a draft +drain-3, last changed'
 keys Enter m
-ok '... with the first edit' wait_text -E 'orders +0 +3,1 +1,2 '
-ok '... and the second' wait_text -E 'orders +1 +3,1 +1,4 '
+ok '... with the first edit' wait_text -E 'orders +0 .*3 > 2'
+ok '... and the second' wait_text -E 'orders +1 .*3 ?> ?4'
 keys G x g f
 ok 'x and f repair the plan' wait_text -E '2 partitions change, .* to copy; 0 errors'
 

@@ -20,7 +20,7 @@ echo 'orders 3 @2,1' | sandbox make
 sandbox fill orders 24000000 >/dev/null
 
 # Both print "PARTITION BROKER:DIR" for the replicas that aren't on broker 2.
-listed() { screen | sed -nE 's/^. orders +([0-9]) .* ([34]:d[12]) .*/\1 \2/p'; }
+listed() { screen | sed -nE 's/^. orders +([0-9]) .* > ([34]) (d[12]).*/\1 \2:\3/p'; }
 on_disks()
 {
     find "$KAFOPS_SANDBOX_DIR"/broker-[134]/d[12] -maxdepth 1 -name 'orders-[0-9]' |
@@ -40,7 +40,7 @@ ok 'the result follows the boxes' wait_text -E '3 partitions change, .* to copy;
 keys Enter && wait_text '[Plan]'
 ok 'the goal says why it chose the broker' screen_has -E 'Broker 3 +rack a .*chosen: no other fits'
 
-keys - Right + L
+keys Enter 4 Enter L
 proposed=$(dir_under_cursor)
 keys d
 chosen=$(dir_under_cursor)

@@ -83,7 +83,7 @@ ok 'a profile with only brokers opens the console' \
 ok '... which names the controller' poll shows_controller "$controller"
 ok '... which counts the topics' wait_text '4 topics, 6 partitions: all in sync'
 must sandbox make new 1 "@$controller"
-ok '... and shows a new topic' wait_text -E '^. new +1 +1 ok '
+ok '... and shows a new topic' wait_text -E '^. new +1 +1 +ok '
 enter ':topic orders'
 set_config topics orders retention.ms=7200000
 ok '... and a config change' wait_text 'retention.ms 7200000'
@@ -117,8 +117,8 @@ diag "a dead broker (at $SECONDS s)"
 must sandbox stop-broker "$stopped"
 keys 1
 ok 'the overview names the dead broker' wait_text -E "^. Broker $stopped .*is down"
-ok '... and the partition that is offline' wait_text -E '^. Offline +[1-3] ! '
-ok '... and the partitions under min ISR' wait_text -E '^. Under min ISR +[3-5] ! '
+ok '... and the partition that is offline' wait_text -E '^. Offline +[1-3] +! '
+ok '... and the partitions under min ISR' wait_text -E '^. Under min ISR +[3-5] +! '
 compare 'a dead broker'
 
 diag "no controller, no broker (at $SECONDS s)"

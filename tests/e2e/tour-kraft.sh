@@ -46,7 +46,7 @@ follow_changes_by_others()
     ok 'kafops brokers lists all controllers' poll prints 'follower follower leader' roles
 
     must sandbox make tmp.b 1 "@$kept,$drained"
-    ok 'the console shows a new topic' wait_text -E '^. tmp\.b +1 +2 ok '
+    ok 'the console shows a new topic' wait_text -E '^. tmp\.b +1 +2 +ok '
     enter ':topic orders'
     set_config topics orders retention.ms=7200000
     ok '... and a config change' wait_text 'retention.ms 7200000'
@@ -70,7 +70,7 @@ lose_broker_and_controller()
     must sandbox stop-broker "$stopped"
     keys 1
     ok 'the overview names the dead broker' wait_text -E "^. Broker $stopped .*is down"
-    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 ! in 4 topics"
+    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 +! in 4 topics"
     ok '... and the new controller' poll console_names_leader
     ok 'kafops brokers reports the lost controller' poll prints 'follower leader lost' roles
     ok 'kafops describe agrees with kafka-topics' poll partitions_agree

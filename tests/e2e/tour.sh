@@ -46,11 +46,11 @@ follow_changes_by_others()
     ok '... and counts its topics' wait_text '6 topics, 9 partitions: all in sync'
 
     must sandbox kafka topics --create --topic old.tmp.a --replica-assignment "$controller"
-    ok 'the console shows a new topic' wait_text -E '^. old\.tmp\.a +1 +1 ok '
+    ok 'the console shows a new topic' wait_text -E '^. old\.tmp\.a +1 +1 +ok '
     # The tool fails until the broker that it asks knows the topic.
     poll sandbox kafka topics --alter --topic old.tmp.a --partitions 2 \
         --replica-assignment "$controller,$controller" >"$scratch/tool.log"
-    ok '... and its new partition' wait_text -E '^. old\.tmp\.a +2 +1 ok '
+    ok '... and its new partition' wait_text -E '^. old\.tmp\.a +2 +1 +ok '
 
     enter ':topic orders'
     set_config topics orders retention.ms=7200000
@@ -70,7 +70,7 @@ show_dead_broker()
 {
     must sandbox stop-broker "$stopped"
     ok 'the overview names the dead broker' wait_text -E "^. Broker $stopped .*is down"
-    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 ! in 4 topics"
+    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 +! in 4 topics"
     ok '... and the leaders that moved' wait_text -E "Not preferred +3 .* of the partitions"
     ok 'kafops describe agrees with kafka-topics' poll partitions_agree
     is 'kafops topics lists the under-replicated topics' \
@@ -159,7 +159,8 @@ drain_broker()
     ok 'kafka-topics shows the same move as kafops describe' poll partitions_agree
     console_select 0
     keys 5
-    ok 'the read-only console follows the move' wait_text -E "orders +0 +$drained > $stopped .* 10 KiB/s .* drain-$drained"
+    ok 'the read-only console follows the move' wait_text -E "orders +0 +$drained > $stopped .* drain-$drained"
+    ok '... and shows its throttle' wait_text 'throttle 10 KiB/s'
 }
 
 lose_terminal_and_resume()

@@ -112,10 +112,10 @@ truth_topics()
 {
     local first_id
     must sandbox kafka topics --create --topic audit --replica-assignment 2:3
-    ok 'the console shows a new topic' wait_text -E '^. audit +1 +2 ok '
+    ok 'the console shows a new topic' wait_text -E '^. audit +1 +2 +ok '
     must sandbox sync
     must sandbox kafka topics --alter --topic audit --partitions 2 --replica-assignment 2:3,3:1
-    ok '... and its new partition' wait_text -E '^. audit +2 +2 ok '
+    ok '... and its new partition' wait_text -E '^. audit +2 +2 +ok '
     ok '... as kafops describe and kafka-topics do' poll partitions_differ 'audit-0 2 2,3' 'audit-1 3 3,1'
     ok '... with the same topic id' poll agree kafops_topic_id kafka_topic_id audit
     first_id=$(kafops_topic_id audit)
@@ -124,7 +124,7 @@ truth_topics()
     must sandbox kafka topics --delete --topic audit
     ok 'the console shows the deletion by kafka-topics' wait_text '4 topics, 5 partitions'
     must sandbox kafka topics --create --topic audit --replica-assignment 3
-    ok 'the console shows the recreated topic without the old size' wait_text -E '^. audit +1 +1 ok .* 0 B'
+    ok 'the console shows the recreated topic without the old size' wait_text -E '^. audit +1 +1 +ok .* 0 B'
     must sandbox sync
     ok '... which has the id that kafka-topics shows' poll agree kafops_topic_id kafka_topic_id audit
     ok '... and not the old id' test "$(kafops_topic_id audit)" != "$first_id"
@@ -157,7 +157,7 @@ truth_killed_broker()
 
     must sandbox kill-broker 3
     ok 'the console shows the killed broker' wait_text ' 2/3 brokers '
-    ok '... and its partition without a leader' wait_text -E '^. solo +1 +1 offline'
+    ok '... and its partition without a leader' wait_text -E '^. solo +1 +1 +offline'
     ok 'kafops brokers calls the broker down' poll prints 'up up down' broker_states
     ok 'leaders and ISRs are those of kafka-topics' poll partitions_agree
     ok '... and so are the unavailable partitions' poll partitions_agree --unavailable-partitions
@@ -275,7 +275,7 @@ truth_failed_dir()
     ok 'kafops describe blames the log dir' poll prints dir-offline \
         items '.replica_states[] | select(.broker == 2).state' describe --replicas --topic orders
     is '... and the broker is up' "$(broker_states)" 'up up up'
-    ok 'the console shows that the ISR shrank' wait_text -E '^. orders +1 +2 under '
+    ok 'the console shows that the ISR shrank' wait_text -E '^. orders +1 +2 +under '
     ok '... as kafka-topics does' poll partitions_agree --under-replicated-partitions
     keys 6
     ok 'the console shows the failed log dir' wait_text -E "^. +2 .*d${dir: -1} +offline"

@@ -67,7 +67,7 @@ check_console()
     ok 'a group is stuck' wait_text 'orders-indexer is stuck'
     keys 4
     WAIT=150 ok 'the deletion finishes by itself' wait_text -E 'legacy\.clicks +done'
-    ok '... in its third try' screen_has -E ' 3 [0-9:]+ +broker 5 registered'
+    ok '... in its third try' screen_has -E ' 3 +[0-9:]+ +broker 5 registered'
     ok 'the cluster is healthy' wait_text -E '^ HEALTHY'
     keys 1
     follow_tutorial KAFOPS_CACHE="$cache"

@@ -25,15 +25,15 @@ is_rare()
 
 brokers_up 300
 state groups
-console_start 160x30 --bootstrap-server "$address" --view groups --operate
+console_start 240x30 --bootstrap-server "$address" --view groups --operate
 wait_text -E '^─ .*2 groups.*┬─ '
 forget_requests
 hold Down Up
 ok 'a cursor that passes over groups starts no round for each' is_rare groups
 wait_text 'earlier commits are unknown'
-resize 183 30
+resize 82 40
 ok 'a line that fills the details is not wrapped twice' screen_has -E 'PAST .* needs READ on __consumer_offsets$'
-resize 160 30
+resize 240 30
 
 keys 2
 wait_text '┬─ '
@@ -51,7 +51,7 @@ keys Tab D
 ok 'a confirmation fills the screen' wait_gone '│'
 
 state groups forbid-groups
-console_start 160x30 --bootstrap-server "$address" --view groups
+console_start 240x30 --bootstrap-server "$address" --view groups
 wait_text 'permission'
 ok 'a list that is refused has no details' screen_lacks '│'
 done_testing

@@ -59,14 +59,14 @@ is 'without the quorum, a broker may be a controller' "$(verdict 2 --accept t1 -
 
 state kraft voter-lost
 console_start --bootstrap-server "$address" --view brokers
-ok 'a controller has a row' wait_text -E '^. +103 controller only +down'
+ok 'a controller has a row' wait_text -E '^. +103 +controller only +down'
 keys G Up '!'
 ok '! says that the quorum needs it' wait_text "WAIT   It isn't safe yet to stop controller 102"
 ok '... and what to do' screen_has 'Start or repair controller 103 first'
 state kraft
 ok '... and follows the cluster' wait_text 'SAFE   You can stop controller 102'
 keys q g '!'
-ok '! on a broker lists the worst effect first' wait_text -E '^> t1 +0 under-min-isr +yes'
+ok '! on a broker lists the worst effect first' wait_text -E '^> t1 +0 +under-min-isr +yes'
 ok '... below the verdict' screen_has "NEVER SAFE   Waiting won't make it safe to stop broker 1"
 keys Enter
 ok 'Enter opens the topic' wait_text -E 't1 +1 partition'

@@ -49,7 +49,7 @@ ok 'the last line drops a key that has done its work' screen_lacks 'c all broker
 
 keys 7 && choose filter && answer hand
 ok 'the goals have a filter' screen_lacks Balance
-keys Enter Enter && choose matrix && keys Down Enter 1,1 Enter
+keys Enter Enter && choose matrix && keys Down && choose type && answer 1,1
 ok 'a list with a broker twice stays open' screen_has 'Broker 1 is in the list twice'
 ok '... and its finding is whole' screen_has 'error: broker 1 twice'
 keys BSpace 3 Enter

@@ -82,3 +82,11 @@ incident()
 
 # changes: prints what the brokers have executed, such as "order orders=3,2,1; elect orders=3".
 changes() { sed -n 's/^. change //p' "$scratch/requests" | paste -sd';' | sed 's/;/; /g'; }
+
+# production_up: starts the preset of a large cluster, and requests the deletion that it blocks.
+production_up()
+{
+    state && brokers_start production.py '' && at_exit "kill $brokers_pid"
+    harness_env+=(KAFOPS_MAP_ADDRESS="$(cat "$scratch/map")")
+    must alone delete --topic 'payments-fraud-detection-prod-v0-.*' --operate --execute --expect-count 1
+}

@@ -58,7 +58,7 @@ ok "... and a negated one" screen_lacks -E '^. (Topics|Offline) '
 keys Escape
 keys w C-u; typed "$scratch/view.txt"; keys Enter
 ok "w writes it" wait_text "rows written"
-ok "all of it" grep -q 'Under-replicated *49 ! in 13 topics' "$scratch/view.txt"
+ok "all of it" grep -q 'Under-replicated *49  ! in 13 topics' "$scratch/view.txt"
 ok "with the verdict's lines only" test "$(grep -c . "$scratch/view.txt")" -gt 12
 keys q
 ok "q ends" ended_with 0

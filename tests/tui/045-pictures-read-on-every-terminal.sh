@@ -9,7 +9,7 @@ show_dirs() { console_start 160x50 KAFOPS_NO_PANES= "$@" replay "$TRACES/disks.t
 show_dirs LANG=C
 ok 'without UTF-8, a bar is text' screen_has '[#########-]'
 keys 2
-ok '... and so is the strip' screen_has -E '__consumer_offsets .* \.\.x\.\. '
+ok '... and so is the strip' screen_has -E '__consumer_offsets .* \.\.x\.\.( |$)'
 ok '... and no sign of ours is escaped' screen_lacks '\u{'
 
 show_dirs TERM=linux

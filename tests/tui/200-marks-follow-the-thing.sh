@@ -88,7 +88,7 @@ resize 40 24
 ok '... and on a narrow one' wait_marks 'team12.clicks.v1 team12.clicks.v2'
 resize 80 24
 keys 3
-wait_text 'BROKER ADDRESS'
+wait_text 'BROKER  ADDRESS'
 ok 'another view does not speak of them' screen_lacks 'topics selected'
 keys 2
 ok 'they are there on the way back' wait_message '2 topics selected: 8 partitions, '

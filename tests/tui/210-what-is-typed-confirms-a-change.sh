@@ -116,7 +116,7 @@ ok '... by its name' wait_text "Type the topic's name to delete it:"
 answer audit.log
 ok '... and nothing else' wait_message 'read-only: this is a recording'
 keys F3
-ok 'another view leaves it' wait_text 'BROKER ADDRESS'
+ok 'another view leaves it' wait_text 'BROKER  ADDRESS'
 keys 2
 ok '... for good' wait_cursor audit.log
 mark '(?!__c).*'

@@ -154,7 +154,9 @@ keys Escape
 ok 'Esc returns to the filter that was typed' wait_text '/web/'
 keys Enter; wait_text 'PART LEADER'
 keys 2
-ok '2 clears it' wait_text audit.log
+ok '2 returns to it too' screen_has /web/
+keys 2
+ok '... and in the list, 2 clears it' wait_text audit.log
 
 # ---- a replay is never live ----
 ok 'a replay says REPLAY in line 1' first_line_has 'REPLAY 13s'
@@ -169,7 +171,7 @@ sed "s/team12\.clicks\.v1/$long.eu-west-1.compacted.for-the-pipeline/g; s/team12
 	"$TRACES/cluster.trace" >"$scratch/long.trace"
 console_start replay "$scratch/long.trace" --at 13
 wait_text web.sessions
-differ() { [ "$(screen | sed -n 's/^[> ] \(team12[^ ]*\).*/\1/p' | sort -u | wc -l)" = 2 ] || { show_state; return 1; }; }
+differ() { [ "$(screen | sed -n 's/^[> ] \(team12[^ ]*\)  *[0-9].*/\1/p' | sort -u | wc -l)" = 2 ] || { show_state; return 1; }; }
 ok 'two long names stay different in the topics' differ
 ok 'they leave no room for SIZE' screen_lacks SIZE
 ok '... until it is the sort column' order_is i 'OFFL     SIZE'

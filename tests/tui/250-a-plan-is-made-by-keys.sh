@@ -10,6 +10,8 @@ console() { # AT [NAME=VALUE]
 	wait_text READ-ONLY
 }
 after() { keys "${@:3}" && ok "$1" wait_text "$2"; } # CLAIM TEXT KEY...
+cells() { screen | sed -nE 's/^[>*] web.clicks .*iB +//p' | sed 's/warning.*//' | tr -d '[]' | xargs; }
+row_after() { keys "${@:3}" && is "$1" "$(cells)" "$2"; } # CLAIM CELLS KEY...
 look() { # NAME KEY...
 	keys "${@:2}"
 	ok "$1 at 80x24" golden "plan-$1-80x24"
@@ -30,9 +32,11 @@ look form Enter m
 after 'the colon and Enter open the menu' 'find an action' : Enter
 ok '... which names the partition' screen_has -E 'Actions for web[.a-z]+-[0-9]'
 keys Escape
-look edit Enter C-u 3,3
+look candidates Enter Down
+keys Escape
+look edit e C-u 3,3
 after 'Esc takes the edit back' '0 errors' Escape
-look dirs d C-u 3 Tab
+look dirs :edit-dirs Enter C-u 3 Tab
 look matrix 2 Enter m
 keys m
 look start c 50MiB/s Enter
@@ -49,7 +53,7 @@ ok 'a saved plan leaves no draft' test -z "$(drafts drain-1)"
 after 'r edits the selection' '8 errors' q q A r 2=3 Enter
 after '... as one step' '0 errors' u
 after 'f copies down' '1 partition changed' u U g Down f
-after 'Enter on a finding goes to its row' '[Plan]' G Enter C-u 9,2 Enter g c Enter
+after 'Enter on a finding goes to its row' '[Plan]' G e C-u 9,2 Enter g c Enter
 ok '... which is under the cursor' wait_cursor web.sessions
 
 console 8
@@ -77,7 +81,7 @@ pasted "$(printf '%s\n%s\n%5000s\n%s\n%s\n' 'Current partition replica assignmen
 	"$(plan_of '"replicas":[1]')" '' 'Proposed partition reassignment configuration' \
 	"$(plan_of '"replicas":[3,2,1]')")"
 ok 'pasted output of --generate asks for one of its plans' wait_text 'proposed or current'
-after '... and loads it' '3,2,1' proposed Enter
+after '... and loads it' '3       2 [+1]' proposed Enter
 echo '{"version":1,"topics":[{"topic":"audit.log"}]}' >topics.json
 after 'a topics file limits the goals' 'only audit.log' ':plan topics.json' Enter
 cp "$top_srcdir"/tests/cases/G-02* proposals.json
@@ -89,12 +93,12 @@ pasted "$(cat "$top_srcdir"/tests/cases/G-01*)"
 ok 'two pasted plans under other headings are refused' wait_text 'The text has 2 plans'
 
 folder=$(dirname "$(drafts drain-1 | head -n 1)")
-echo 'kafops-draft 6' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
+echo 'kafops-draft 7' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
 echo 'kafops-draft 1' >"$folder/killed.3.spare"
 console 8
 after 'a draft of a later format is not opened' 'open the draft: a later version' 7 d Enter
 after '... or discarded' 'discard the draft: a later version' D yes Enter
-ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 6\nkafops-draft 6'
+ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 7\nkafops-draft 7'
 ok 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
 
 plan_of '"replicas":[3,2]},{"topic":"web.clicks","partition":1,"replicas":["1"]' >bad.json
@@ -123,31 +127,31 @@ pasted "$(plan_of '"replicas":[1]')"
 ok 'a plan is not pasted into the throttle' screen_has 'Not pasted'
 after 'the time follows the typed rate' ' Time ' 50MB
 console 8
-after 'a first digit replaces the cell' ' 3,1 ' ':plan old.json' Enter m N Enter 3,1 Enter
-after 'a first comma extends it' ' 3,1,2 ' Enter ,2 Enter
+row_after 'a first digit replaces the text' '3 2 > 1' ':plan old.json' Enter m N e 3,1 Enter
+row_after 'a first comma extends it' '3 +1 2' e ,2 Enter
 rm -r "$folder"
-keys Enter
+keys e
 pasted $'2\n1\n3\n'
-after 'pasted lines are separate brokers' ' 2,1,3 ' Enter
-after 'D sets the log dirs to any' '2,1,3   -     any' d 1:d2 Enter A D
-after '... until u' '2,1,3   -     1:d2' u
+row_after 'pasted lines are separate brokers' '2 +1 3' Enter
+row_after 'D sets the log dirs to any' '2 +1 3' :edit-dirs Enter 1:d2 Enter A D
+row_after '... until u' '2 +1 d2 3' u
 ok 'a removed draft is recreated' test -n "$(drafts old)"
 after 'a folder is not offered for overwriting' 'is a folder' w . Enter
-keys Escape c 12x Escape Enter 3,
+keys Escape c 12x Escape e 3,
 resize 100 30
 rm -rf "$folder"
 console 8
-after 'a resize and a hang-up keep a half-typed cell' ' 3,1 ' 7 d Enter 1
-after '... which is no edit, and the recreated draft has all edits' '2,1,3   -     1:d2' Escape
+after 'a resize and a hang-up keep half-typed replicas' ': 3,1' 7 d Enter 1
+row_after '... which is no edit, and the recreated draft has all edits' '2 +1 d2 3' Escape
 after '... and a half-typed throttle' '[12x ' c
-after 'd proposes the present log dirs' '1:d2 3:d1' Escape d ' 3:d1'
+after ':edit-dirs proposes the present log dirs' '1:d2 3:d1' Escape :edit-dirs Enter ' 3:d1'
 
 console 3 XDG_STATE_HOME="$scratch/old.json"
 after 'a goal waits for the sizes' 'Waiting for sizes from broker' 6 R Enter
 after '... unless Enter says to plan now' 'to copy' Enter
 console 8 XDG_STATE_HOME="$scratch/old.json"
-after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Space G Enter Enter
-after 'a draft that is not written is reported' "Can't keep a draft" m Enter C-u 1 Enter
+after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R
+after 'a draft that is not written is reported' "Can't keep a draft" m e C-u 1 Enter
 after '... and quitting warns' 'has no draft' :quit Enter
 keys Down
 wait_gone 'has no draft'

@@ -58,16 +58,16 @@ after '... also after a broken plan' '[web.clicks,web.sessions' Escape
 console
 keys 7 && go_down_to Topics
 after 'a mistyped item of Topics is named' 'No topic matches nope.' web.clicks,nope
-after '... and one of Except' ']  ordres matches no topic' C-u Down web.clicks,ordres
+after '... and one of Except' ']  No topic matches ordres' C-u Down web.clicks,ordres
 resize 80 20
-ok 'a page that hides findings says so' wait_text 'PgDn shows more.'
+ok 'a page that hides findings says so' wait_text 'more below (PgDn)'
 keys NPage NPage
-ok '... until its end is in sight' wait_gone 'PgDn shows more.'
+ok '... until its end is in sight' wait_gone 'more below'
 console
 keys 7 && go_down_to Except && resize 80 18
 after 'the first error is in sight' '.* matches every topic' '.*'
 console
-after 'an error of a pinned row is in sight' 'Pinned row ' 7 Enter m Enter 99,2 Enter q
+after 'an error of a pinned row is in sight' 'Pinned row ' 7 Enter m e 99,2 Enter q
 ok '... with its broker' screen_has 'Broker 99'
 after 'a bad pattern for the goals is explained' "Can't read the pattern" '/('
 console
@@ -116,7 +116,7 @@ after 'the plan gets the new rows' 'Added to the plan' Down Down Down Space Ente
 after 'the page Start names the first goal' 'Move to brokers (to 3,4 --topic web.sessions)' c
 ok '... and the second' screen_has 'Move to brokers (to 1,4 --topic web.clicks)'
 keys Escape m
-ok 'the plan keeps its rows' screen_has -E 'web.sessions +0 .* (3,4|4,3) '
+ok 'the plan keeps its rows' screen_has -E 'web.sessions +0 .* > [34].* > [34]'
 keys '/leader:1 rack:r4 size>50G' Enter
 is 'the form has the filters of every list' "$(screen | grep -c '^. web')" 2
 after 'without the check, a new plan starts' 'to-3-4 is now under Drafts and runs' 3 R Enter
@@ -139,7 +139,7 @@ after 'a draft keeps the limits' 'Goal: --drain 1 --to 4' 7 d Enter
 # ---- fewer replicas ----
 
 console
-after 'Enter alone changes nothing in the matrix' 'Nothing to undo' 3 R Enter Enter Enter Enter u
+after 'Enter alone changes nothing in the matrix' 'Nothing to undo' 3 R Enter Enter Enter Enter Enter u
 after '... or in the list' 'Nothing to undo' m Enter Enter Enter Enter u
 keys m c
 ok 'a drain needs no consent to fewer replicas' screen_lacks 'accept fewer'
@@ -184,7 +184,7 @@ console_start 120x35 KAFOPS_NO_PANES= LC_ALL=C NO_COLOR=1 replay "$TRACES/spare.
 keys 7 Right Down Space Enter
 ok 'without colours and UTF-8, signs mark the cursor and the changes' screen_has -E '^> .* - .*\[\+[LR]'
 is 'a reason that the pane has is not repeated' "$(screen | grep -c 'chosen: ')" 1
-after 'the list says that another broker has no log dir' 'chooses the log dir' /web.clicks Enter m Enter 2,3 Enter
+after 'the list says that another broker has no log dir' 'chooses the log dir' /web.clicks Enter m e 2,3 Enter
 console
 keys 7 Right && go_down_to Except && keys 'tmp('
 console

@@ -61,7 +61,7 @@ keys / retention Enter w C-u
 typed "$scratch/events.txt"
 keys Enter
 ok 'w counts one row' message_has '1 row written'
-ok '... and pads no text beyond the longest' grep -Eq '86400000 {1,9}[-0] 2026-' "$scratch/events.txt"
+ok '... and pads no text beyond the longest' grep -Eq '86400000 {1,9}[-0]  2026-' "$scratch/events.txt"
 keys Escape
 
 # ---- from event to event ----

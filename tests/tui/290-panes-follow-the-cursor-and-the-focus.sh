@@ -8,7 +8,7 @@ console_env+=(KAFOPS_NO_PANES=)
 rules() { screen | grep '^─'; }
 details_are() { screen_has -E "(┬|^)─ $1"; }
 
-console_start 160x50 replay "$TRACES/cluster.trace" --at 13
+console_start 220x50 replay "$TRACES/cluster.trace" --at 13
 ok 'the first topic has its details' details_are tmp.load-test
 keys Down
 ok 'the details follow the cursor' details_are __consumer_offsets
@@ -21,7 +21,7 @@ keys / under
 resize 80 24
 ok 'a prompt keeps its pane in a small terminal' screen_has -E '^─ /under/ inventory'
 resize 20 5
-resize 160 50
+resize 220 50
 keys Enter
 ok '... and filters only that pane' screen_has -E '^─ [^/].*┬─ /under/ inventory'
 keys Escape Escape Up
@@ -53,12 +53,12 @@ for view in 5 6 9; do
     is "the details in view $view are what Enter opens" "$title" "$(rules | head -n 1)"
 done
 
-console_start 160x50 replay "$TRACES/cluster.trace" --at 35 --ascii
+console_start 220x50 replay "$TRACES/cluster.trace" --at 35 --ascii
 ok 'rules are ASCII if need be' screen_has -E '^- .*-\+- '
 keys 4
 ok 'a deletion has its details' screen_has -E '^- team12.clicks.v1'
 
-console_start 160x50 replay "$TRACES/cluster.trace" --at 35 --view overview
+console_start 220x50 replay "$TRACES/cluster.trace" --at 35 --view overview
 typed ":write $scratch/overview.txt" && keys Enter
 ok 'the overview is written as a whole' grep -q Controller "$scratch/overview.txt"
 keys P

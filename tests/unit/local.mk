@@ -16,6 +16,7 @@ tests_unit_base_unit_SOURCES = \
 	tests/unit/base/test_map.c \
 	tests/unit/base/test_mem.c \
 	tests/unit/base/test_secret.c \
+	tests/unit/base/test_shorten.c \
 	tests/unit/base/test_str.c \
 	tests/unit/base/test_thread.c \
 	tests/unit/base/test_typed.c \
@@ -122,6 +123,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_list.c \
 	tests/unit/view/test_moves.c \
 	tests/unit/view/test_causes.c \
+	tests/unit/view/test_long_names.c \
 	tests/unit/view/test_overview_page.c \
 	tests/unit/view/test_overview_panes.c \
 	tests/unit/view/test_plan_matrix.c \

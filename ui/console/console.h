@@ -110,6 +110,7 @@ struct console {
 	struct err mistake;              /* in its answer */
 	struct query before;             /* the filter before the prompt that changes it, */
 	struct tablewin before_tw;       /* and where the cursor was */
+	char topic_filter[QUERY_TEXT_MAX]; /* as last typed in the list of topics */
 	char file[LINEEDIT_MAX];         /* to be overwritten, if the answer is yes, */
 	console_save_fn *save;           /* writes the file that the prompt asks about */
 	char message[CONSOLE_MESSAGE_MAX];
@@ -194,7 +195,8 @@ const char *console_press_label(const struct console *co);
 obstacle_fn console_press_obstacle;
 
 /* console_open.c: the actions that open a page */
-void console_view_unfiltered(struct console *co, const struct view_type *type);
+void console_view_topics(struct console *co);
+void console_keep_topic_filter(struct console *co); /* after each key */
 void console_enter_to(struct console *co, bool (*enter)(const struct view *, const char *, struct view_target *));
 void console_enter(struct console *co);
 void console_toggle_help(struct console *co);
@@ -269,6 +271,7 @@ bool console_pattern_accept(struct console *co);
 void console_pattern_update(struct console *co, const struct changes *ch);
 
 /* console_change.c: changes of the cluster, through app/session/operate */
+struct names console_names(const struct console *co);
 const char *console_shortened(struct console *co, const char *text, size_t columns); /* in scratch memory */
 void console_change_begin(struct console *co, struct command *cm, enum action a); /* takes `cm`; its pages name the key of `a` */
 /* The same for a command whose items come from a round. `select` gets the console. */

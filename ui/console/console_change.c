@@ -31,12 +31,14 @@ static void console_change_page(struct console *co)
 	co->dirty = true;
 }
 
+struct names console_names(const struct console *co)
+{
+	return (struct names){ .cl = session_cluster(co->ss), .is_ascii = co->st.is_ascii };
+}
+
 const char *console_shortened(struct console *co, const char *text, size_t columns)
 {
-	SCOPED_STRBUF(out);
-
-	(void)utf8_shorten(&out, text, columns, 0, false);
-	return strbuf_to_arena(&out, co->ar);
+	return names_cut(console_names(co), text, columns, co->ar);
 }
 
 /* ---- from the check to the request ---- */
@@ -157,10 +159,12 @@ static void take_answer(struct console *co)
 	const char *typed = co->pr.le.text;
 	struct command_facts fa = operate_facts(&co->world.op);
 	bool is_old_name = co->asks_cluster && command_is_old_cluster_name(typed, &fa);
+	bool is_part = !co->asks_cluster && str_same(typed, words->part.text);
 
 	if (*typed == '\0')
 		return;
-	if (!is_old_name && !is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
+	if (!is_old_name && !is_part &&
+		!is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
 		const char *wrong =
 			arena_printf(co->ar, "%s isn't %s", console_shortened(co, typed, 12), name);
 
@@ -363,6 +367,12 @@ static void await_check(struct console *co)
 
 /* ---- with each turn ---- */
 
+/* A new topic with a similar name changes the part that must be typed. */
+static bool has_new_question(const struct console *co)
+{
+	return !str_starts(co->world.op.change->findings.words.question, co->pr.question);
+}
+
 /* What is typed belongs to what was shown. */
 static void take_news(struct console *co, enum gate_verdict news)
 {
@@ -373,6 +383,10 @@ static void take_news(struct console *co, enum gate_verdict news)
 		prompt_close(&co->pr, false);
 		ask(co, false);
 		prompt_note(&co->pr, "new warning: type it again");
+	}
+	if (news != GATE_CHANGED && asks && !co->asks_cluster && has_new_question(co)) {
+		prompt_close(&co->pr, false);
+		ask(co, false);
 	}
 	if (news != GATE_CHANGED)
 		return;

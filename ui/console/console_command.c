@@ -184,7 +184,7 @@ static void ask_parameter(struct console *co, const struct command_key *key, con
 {
 	const struct command_parameter *parameter = key->ops->parameter;
 	const char *question = tp && key->on == &on_topic
-		? arena_printf(co->key_ar, "%s has %s. %s", console_shortened(co, tp->name, 25),
+		? arena_printf(co->key_ar, "%s has %s. %s", console_shortened(co, tp->name, 30),
 			  str_counted(co->key_ar, tp->n_parts, "partition"), parameter->question)
 		: parameter->question;
 

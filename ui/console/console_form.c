@@ -7,7 +7,7 @@
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/term.h"
 
-_Static_assert((int)FORM_TEXT_MAX == (int)LINEEDIT_MAX, "a field holds all that can be typed");
+_Static_assert((int)FORM_TEXT_MAX == (int)LINEEDIT_MAX, "a field of Start holds a whole line");
 
 /* ---- the cursor ---- */
 
@@ -41,6 +41,7 @@ void console_form_follow(struct console *co)
 	if (field->kind != FORM_TEXT)
 		return;
 	if (has_arrived || !str_same(cursor->line.le.text, field->value)) {
+		cursor->line.le.is_list = field->input == INPUT_TOPICS;
 		prompt_open(&cursor->line, PROMPT_QUESTION, field->value);
 		cursor->line.is_proposed = *field->value != '\0';
 	}
@@ -137,23 +138,28 @@ bool console_field_takes(const struct console *co, int32_t key)
 	}
 }
 
-static void each_completion(void *ctx, prompt_take_fn *take, void *take_ctx)
+static void each_word(void *ctx, prompt_take_fn *take, void *take_ctx)
 {
-	const struct console *co = ctx;
-	const struct form_field *field = console_field(co);
-	const char *typed = co->field.line.le.text;
-	struct completions words = plan_complete(
-		session_cluster(co->ss), field ? field->input : INPUT_OTHER, NULL, typed, co->ar);
+	const struct completions *words = ctx;
 
-	for (size_t i = 0; i < words.n; i++)
-		take(take_ctx, arena_printf(co->ar, "%.*s%s", (int)words.start, typed, words.v[i]));
+	for (size_t i = 0; i < words->n; i++)
+		take(take_ctx, words->v[i]);
+}
+
+static void complete(struct console *co, const struct form_field *field)
+{
+	struct prompt *line = &co->field.line;
+	struct completions words =
+		plan_complete(session_cluster(co->ss), field->input, NULL, line->le.text, co->ar);
+
+	prompt_complete(line, words.start, each_word, &words);
 }
 
 static void paste(struct console *co, const struct form_field *field, const struct term_event *ev)
 {
 	if (field->must_be_typed)
 		console_say(co, true, "Type the answer, don't paste it.");
-	else if (!ev->text || ev->n >= FORM_TEXT_MAX || memchr(ev->text, '"', ev->n))
+	else if (!ev->text || memchr(ev->text, '"', ev->n))
 		console_say(co, true, "Not pasted: the text isn't valid in this field.");
 	else
 		prompt_paste_list(&co->field.line, ev->text, ev->n);
@@ -180,7 +186,7 @@ bool console_form_key(struct console *co, const struct term_event *ev, form_edit
 	if (ev->key == KEYS_PASTE)
 		paste(co, field, ev);
 	else if (prompt_key(line, ev->key) == PROMPT_COMPLETE)
-		prompt_complete(line, each_completion, co);
+		complete(co, field);
 	if (line->note[0])
 		console_say(co, false, "%s", line->note);
 	console_move(co, 0); /* the cursor stays in this field if rows appear above it */

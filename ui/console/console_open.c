@@ -7,11 +7,21 @@
 #include "view/events/event_views.h"
 #include "view/incident/incident.h"
 
-void console_view_unfiltered(struct console *co, const struct view_type *type)
+/* The filter outlives the list. The same key once more clears it. */
+void console_view_topics(struct console *co)
 {
-	console_view(co, type);
-	if (screens_top(&co->st)->qu.text[0])
-		console_filter(co, "");
+	bool is_shown = screens_top(&co->st)->type == &topic_list;
+
+	console_view(co, &topic_list);
+	console_filter(co, is_shown ? "" : co->topic_filter);
+}
+
+void console_keep_topic_filter(struct console *co)
+{
+	const struct screen *sc = screens_main(&co->st);
+
+	if (sc->type == &topic_list && !sc->is_filtered_by_row)
+		str_printf(co->topic_filter, sizeof(co->topic_filter), "%s", sc->qu.text);
 }
 
 /* A view that is opened from a row gets that row's filter in place of its own. */

@@ -38,6 +38,8 @@ void console_filter_live(struct console *co)
 		return; /* it shows when the screen is resumed */
 	tb = screen_table(sc);
 	at = co->before_tw.key ? tb->find(tb, co->before_tw.key) : tb->n_rows;
+	if (sc->type->found_row)
+		at = tb->find(tb, sc->type->found_row);
 	if (at < tb->n_rows)
 		tablewin_move_to(&sc->tw, tb, at);
 	else

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "ui/terminal/keymap.h"
 
 void prompt_fini(struct prompt *pr)
@@ -73,7 +74,7 @@ static enum prompt_result prompt_recall(struct prompt *pr, int by)
 {
 	struct prompt_history *hi = &pr->history[pr->kind];
 
-	if ((by < 0 && pr->at == 0) || (by > 0 && pr->at == hi->n))
+	if (pr->le.is_list || (by < 0 && pr->at == 0) || (by > 0 && pr->at == hi->n))
 		return PROMPT_IGNORED;
 	if (pr->at == hi->n)
 		memcpy(pr->typed, pr->le.text, pr->le.len + 1);
@@ -94,13 +95,13 @@ static enum prompt_result prompt_edit(struct prompt *pr, void (*edit)(struct lin
 
 static enum prompt_result prompt_insert(struct prompt *pr, int32_t key, bool replaces)
 {
-	struct lineedit before = pr->le;
-
+	if (utf8_cp_columns(key) < 0)
+		return PROMPT_IGNORED;
 	if (replaces)
 		lineedit_clear(&pr->le);
 	if (lineedit_insert(&pr->le, key))
 		return PROMPT_EDITED;
-	pr->le = before;
+	prompt_note(pr, "the line is full");
 	return PROMPT_IGNORED;
 }
 
@@ -119,20 +120,20 @@ enum prompt_result prompt_key(struct prompt *pr, int32_t key)
 
 enum prompt_result prompt_paste(struct prompt *pr, const char *text, size_t n)
 {
-	struct lineedit le = pr->le;
+	size_t kept = pr->is_proposed ? 0 : pr->le.len;
 
-	if (pr->is_proposed)
-		lineedit_clear(&le);
 	pr->note[0] = '\0';
-	if (!lineedit_insert_text(&le, text, n)) {
+	if (kept + n > lineedit_room(&pr->le)) {
 		prompt_note(pr, "not pasted: too long");
 		return PROMPT_IGNORED;
 	}
-	if (le.len == pr->le.len && !pr->is_proposed)
-		return PROMPT_IGNORED;
+	bool replaces = pr->is_proposed;
+
+	if (replaces)
+		lineedit_clear(&pr->le);
 	pr->is_proposed = false;
-	pr->le = le;
-	return PROMPT_EDITED;
+	lineedit_insert_text(&pr->le, text, n);
+	return replaces || pr->le.len > kept ? PROMPT_EDITED : PROMPT_IGNORED;
 }
 
 enum prompt_result prompt_paste_list(struct prompt *pr, const char *text, size_t n)
@@ -156,7 +157,7 @@ enum prompt_result prompt_paste_list(struct prompt *pr, const char *text, size_t
 struct prompt_match {
 	const char *typed;
 	size_t typed_len, n;
-	char common[LINEEDIT_MAX];
+	struct strbuf common;
 	char note[PROMPT_NOTE_MAX];
 };
 
@@ -168,32 +169,36 @@ static void prompt_match(void *ctx, const char *candidate)
 	if (strncmp(candidate, pm->typed, pm->typed_len) != 0)
 		return;
 	if (pm->n++ == 0) {
-		if (!str_copy(pm->common, sizeof(pm->common), candidate))
-			pm->common[0] = '\0';
+		strbuf_put(&pm->common, candidate);
 	} else {
-		while (pm->common[i] && pm->common[i] == candidate[i])
+		while (pm->common.s[i] && pm->common.s[i] == candidate[i])
 			i++;
-		while (i > 0 && ((unsigned char)pm->common[i] & 0xc0) == 0x80)
-			i--;
-		pm->common[i] = '\0';
+		if (i < pm->common.len) {
+			pm->common.len = utf8_begin(pm->common.s, i);
+			pm->common.s[pm->common.len] = '\0';
+		}
 	}
 	if (used + strlen(candidate) + 2 < sizeof(pm->note))
 		str_printf(pm->note + used, sizeof(pm->note) - used, "%s%s", used ? " " : "", candidate);
 }
 
-bool prompt_complete(struct prompt *pr, void (*each)(void *ctx, prompt_take_fn *take, void *take_ctx), void *ctx)
+bool prompt_complete(struct prompt *pr, size_t from, void (*each)(void *ctx, prompt_take_fn *take, void *take_ctx), void *ctx)
 {
-	struct prompt_match pm = { .typed = pr->le.text, .typed_len = pr->le.len };
+	struct prompt_match pm = { .typed = pr->le.text + from, .typed_len = pr->le.len - from };
 	bool grew;
 
+	strbuf_init(&pm.common);
 	each(ctx, prompt_match, &pm);
 	if (!pm.n) {
 		prompt_note(pr, "no match");
 		return false;
 	}
-	grew = strlen(pm.common) > pr->le.len;
-	if (grew)
-		lineedit_set(&pr->le, pm.common);
+	grew = pm.common.len > pm.typed_len && from + pm.common.len <= lineedit_room(&pr->le);
+	if (grew) {
+		pr->le.at = pr->le.len;
+		lineedit_insert_text(&pr->le, pm.common.s + pm.typed_len, pm.common.len - pm.typed_len);
+	}
+	strbuf_fini(&pm.common);
 	if (pm.n > 1)
 		prompt_note(pr, pm.note);
 	return grew;

@@ -51,9 +51,9 @@ void prompt_note(struct prompt *pr, const char *text);
 /* "/", ":", "write to: ", ... */
 const char *prompt_label(const struct prompt *pr);
 
-/* Completes le->text by what candidates have in common behind it. `each` calls `take` with every candidate. Puts what is left
+/* Completes le->text + from by what candidates have in common behind it. `each` calls `take` with every candidate. Puts what is left
  * open into the note. True when the text grew. */
 typedef void prompt_take_fn(void *ctx, const char *candidate);
-bool prompt_complete(struct prompt *pr, void (*each)(void *ctx, prompt_take_fn *take, void *take_ctx), void *ctx);
+bool prompt_complete(struct prompt *pr, size_t from, void (*each)(void *ctx, prompt_take_fn *take, void *take_ctx), void *ctx);
 
 #endif

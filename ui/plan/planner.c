@@ -226,6 +226,19 @@ static bool is_pasted_plan(const struct console *co, const struct term_event *ev
 		(co->pr.kind == PROMPT_QUESTION && (!ev->text || memchr(ev->text, '{', ev->n)));
 }
 
+/* "Type the number of replicas" holds wherever the cursor is. */
+static bool answers_headline(const struct console *co, int32_t key)
+{
+	const struct goal_form *gf = &co->planner->form.goal;
+
+	if (screens_top(&co->st)->type != &goal_page || co->pr.kind != PROMPT_NONE)
+		return false;
+	bool lacks_number = gf->lack.code && gf->lacking == TEXT_REPLICAS &&
+		gf->texts[TEXT_REPLICAS].typed.len == 0;
+
+	return lacks_number && key >= '0' && key <= '9' && !console_field_takes(co, key);
+}
+
 bool planner_key(struct console *co, const struct term_event *ev)
 {
 	co->planner->form.last_key = session_mono(co->ss);
@@ -233,12 +246,19 @@ bool planner_key(struct console *co, const struct term_event *ev)
 		co->planner->planning.is_awaited = false;
 	if (console_where(co) & IN_PLANNED) /* keys may edit and return to Goal within one frame */
 		planner_goal_suspend(co);
+	if (co->planner->form.choice.kind != CHOICE_CLOSED &&
+		keymap_find(IN_ALL, ev->key) != ACTION_REPAINT) {
+		planner_choice_key(co, ev);
+		return true;
+	}
 	if (is_pasted_plan(co, ev)) {
 		planner_note_action(co, ACTION_NONE);
 		prompt_close(&co->pr, false);
 		planner_paste(co, ev);
 		return true;
 	}
+	if (answers_headline(co, ev->key) && planner_go_to_field(co, TEXT_REPLICAS))
+		console_form_follow(co);
 	if (console_form_key(co, ev, planner_edit_field))
 		return true;
 	if (co->pr.kind != PROMPT_QUESTION || co->question.input == INPUT_OTHER ||

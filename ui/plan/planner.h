@@ -25,8 +25,11 @@ void planner_plan_for(struct console *co, enum goal_kind kind, const char *argum
 /* After the screen has closed: prints what became of an unsaved plan. */
 void planner_report_unsaved(struct console *co);
 
-/* The column that the operator is typing into, or -1. */
-int planner_edited_column(const struct console *co);
+bool planner_row_has_error(const struct console *co); /* the row under the cursor */
+
+/* The candidates for a cell replace the footer. They take no lines while they are closed. */
+int planner_choice_lines(const struct console *co, int content_lines);
+void planner_choice_paint(const struct console *co, int y, int lines);
 
 /* The lines below the table: a paragraph, and one line of completions or advice. In co->ar. */
 struct plan_footer {
@@ -64,13 +67,16 @@ void planner_save(struct console *co, const char *path);
 void planner_toggle_unchanged(struct console *co);
 void planner_toggle_matrix(struct console *co);
 void planner_toggle_pin(struct console *co);
-/* In the matrix, these act on the cursor's cell. */
+/* In the list, these two ask for a text. In the matrix, they act on the cursor's cell. */
 void planner_edit_replicas(struct console *co);
 void planner_edit_dirs(struct console *co);
+/* These act on the cursor's cell. */
+void planner_change_cell(struct console *co);
+void planner_next_dir(struct console *co);
 void planner_make_leader(struct console *co);
 void planner_add_replica(struct console *co);
 void planner_remove_replica(struct console *co);
-bool planner_move_in_matrix(struct console *co, bool to_right); /* false: not in the matrix */
+bool planner_move_in_row(struct console *co, bool to_right); /* false: not in the plan */
 obstacle_fn planner_typing_obstacle, planner_adding_obstacle, planner_removing_obstacle;
 obstacle_fn planner_pin_obstacle, planner_leader_obstacle, planner_dirs_obstacle;
 obstacle_fn planner_undo_obstacle, planner_redo_obstacle, planner_save_obstacle;

@@ -7,6 +7,7 @@
 #include "core/reassign/plan_json.h"
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
+#include "ui/views/panes.h"
 
 /* Drafts from a replay must not be offered for the live cluster. In co->ar. */
 static const char *draft_folder(const struct console *co)
@@ -148,9 +149,27 @@ void planner_restore_goal(struct console *co, const struct plan_editor *ed)
 		goal_form_read(&form->goal, form->fa.cl, &(struct goal){ 0 }, co->ar);
 }
 
+static bool matrix_fits(struct console *co)
+{
+	if (session_cluster(co->ss)->n_brokers > MATRIX_BROKERS)
+		return false;
+	struct screen *trial = screen_new(&co->st, &plan_matrix, NULL);
+
+	view_resize(trial->view, panes_main_columns(&co->st));
+	screen_requery(trial, session_now(co->ss));
+	bool fits = matrix_shows_all(trial->view);
+
+	screen_free(&trial);
+	return fits;
+}
+
 void planner_show_rows(struct console *co)
 {
-	console_show(co, co->planner->form.shows_list ? &plan_list : &plan_matrix);
+	const struct view_type *layout = co->planner->form.layout;
+
+	if (!layout)
+		layout = matrix_fits(co) ? &plan_matrix : &plan_list;
+	console_show(co, layout);
 }
 
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path)

@@ -78,7 +78,7 @@ static void commit(struct console *co, const char *verb)
 	size_t n = planner_commit(co);
 
 	if (has_reset)
-		console_say(co, false, "%s %s. The new broker chooses the log dir, or {edit-dirs}.",
+		console_say(co, false, "%s %s. The new broker chooses the log dir, or {next-dir}.",
 			partitions(co, n), verb);
 	else if (n > 0)
 		console_say(co, false, "%s %s. {Undo} to undo.", partitions(co, n), verb);
@@ -122,7 +122,7 @@ void planner_toggle_matrix(struct console *co)
 	const char *filter = arena_strdup(co->key_ar, sc->qu.text);
 	struct tablewin cursor = { 0 };
 
-	co->planner->form.shows_list = other == &plan_list;
+	co->planner->form.layout = other;
 	tablewin_copy_place(&cursor, &sc->tw);
 	screens_pop(&co->st, session_now(co->ss));
 	tablewin_copy_place(&console_show(co, other)->tw, &cursor);

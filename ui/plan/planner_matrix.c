@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys that act on the cell under the cursor of the matrix. */
+/* The keys that act on the cell under the cursor, in the matrix and in the list. */
 #include "planner_parts.h"
-
-static const char needs_matrix[] = "This works in the matrix. {Matrix} to show it.";
 
 static bool is_in_matrix(const struct console *co)
 {
@@ -11,8 +9,7 @@ static bool is_in_matrix(const struct console *co)
 
 /* ---- the cursor ---- */
 
-/* Both panes depend on the cursor. */
-static void describe_again(const struct console *co)
+void planner_describe_again(const struct console *co)
 {
 	const struct screen *sc = screens_main(&co->st);
 
@@ -32,34 +29,52 @@ void planner_follow_cursor(struct console *co)
 			tablewin_sync(&sc->tw, screen_table(sc), sc->tw.page);
 		row = plan_key_parse(screen_key(sc), co->ar);
 	}
-	if (matrix_cursor_go(&form->cursor, form->ed, row))
-		describe_again(co);
+	if (matrix_cursor_go(&form->cursor, form->ed, row, sc->type == &plan_list))
+		planner_describe_again(co);
 }
 
 static void steer_to(struct console *co, int32_t broker)
 {
 	co->planner->form.cursor.broker = broker;
 	co->planner->form.cursor.is_steered = true;
-	describe_again(co);
+	planner_describe_again(co);
 }
 
-bool planner_move_in_matrix(struct console *co, bool to_right)
+/* The brokers of the cells in the cursor's row, from the left. */
+static struct ids cells_of_row(const struct console *co)
+{
+	const struct plan_form *form = &co->planner->form;
+
+	if (is_in_matrix(co))
+		return matrix_columns_of(screens_top(&co->st)->view)->order;
+	if (!matrix_cursor_row(&form->cursor).topic)
+		return (struct ids){ 0 };
+	struct plan_slots slots =
+		plan_slots_at(form->ed, matrix_cursor_row(&form->cursor), co->key_ar);
+	struct ids brokers = { .v = arena_alloc(co->key_ar, (slots.n + 1) * sizeof(int32_t)) };
+
+	for (size_t i = 0; i < slots.n; i++)
+		brokers.v[brokers.n++] = plan_slot_broker(slots.v[i]);
+	return brokers;
+}
+
+bool planner_move_in_row(struct console *co, bool to_right)
 {
 	struct screen *sc = screens_top(&co->st);
 	uint32_t at = 0;
 
-	if (!is_in_matrix(co) || sc->frozen)
+	if (sc->type->where != IN_PLAN || sc->frozen)
 		return false;
 	if (sc->view->reasons)
 		screen_requery(sc, session_now(co->ss));
-	const struct ids *order = &matrix_columns_of(sc->view)->order;
+	struct ids order = cells_of_row(co);
 
-	while (at < order->n && order->v[at] != co->planner->form.cursor.broker)
+	while (at < order.n && order.v[at] != co->planner->form.cursor.broker)
 		at++;
-	if (to_right && at + 1 < order->n)
-		steer_to(co, order->v[at + 1]);
+	if (to_right && at + 1 < order.n)
+		steer_to(co, order.v[at + 1]);
 	else if (!to_right && at > 0)
-		steer_to(co, order->v[at - 1]);
+		steer_to(co, order.v[at - 1]);
 	return true;
 }
 
@@ -75,55 +90,65 @@ static struct plan_cell cell_here(const struct console *co)
 	return plan_cell_at(form->ed, row, form->cursor.broker);
 }
 
-/* From now on, the cursor stays with its row and its broker. */
+/* From now on, the cursor stays with its row. */
 static int32_t hold_cursor(struct console *co)
 {
 	console_move(co, 0);
 	planner_follow_cursor(co);
-	steer_to(co, co->planner->form.cursor.broker);
 	return co->planner->form.cursor.broker;
 }
 
-/* The matrix shows the edit of one row by itself. */
-static void commit(struct console *co)
+/* The table shows the edit of one row by itself. */
+void planner_commit_cells(struct console *co, int32_t broker)
 {
 	size_t n = planner_commit(co);
 
+	steer_to(co, broker);
+	co->planner->form.cursor.is_steered = is_in_matrix(co);
 	if (map_count(co->planner->form.selected) > 0)
 		console_say(co, false, "%s changed.", str_counted(co->ar, n, "selected partition"));
 }
 
-/* Enter also opens the matrix, so one Enter too many must change nothing there. */
 const char *planner_typing_obstacle(const struct console *co)
 {
-	if (!is_in_matrix(co))
-		return NULL;
+	return is_in_matrix(co) ? "This works in the list. {Matrix} to show it." : NULL;
+}
+
+void planner_change_cell(struct console *co)
+{
+	int32_t broker = hold_cursor(co);
+
 	if (cell_here(co).is_planned)
-		return "{Check} to continue, or {drop-replica} to remove this replica.";
-	return "{Check} to continue, or {add-replica} to add a replica here.";
+		planner_open_choice(co, CHOICE_INSTEAD, broker);
+	else if (is_in_matrix(co))
+		planner_open_choice(co, CHOICE_SOURCE, broker);
+	else
+		planner_open_choice(co, CHOICE_MORE, BROKER_NONE);
 }
 
 const char *planner_adding_obstacle(const struct console *co)
 {
-	if (!is_in_matrix(co))
-		return needs_matrix;
-	if (map_count(co->planner->form.selected) == 0 && cell_here(co).is_planned)
+	if (is_in_matrix(co) && map_count(co->planner->form.selected) == 0 &&
+		cell_here(co).is_planned)
 		return "This broker has a replica already. Go left or right to another broker.";
 	return NULL;
 }
 
+/* The list has no cell for a broker without a replica, so it offers the candidates. */
 void planner_add_replica(struct console *co)
 {
 	int32_t broker = hold_cursor(co);
 
+	if (!is_in_matrix(co) && cell_here(co).is_planned) {
+		planner_open_choice(co, CHOICE_MORE, BROKER_NONE);
+		return;
+	}
 	plan_cells_add(co->planner->form.ed, planner_targets(co), broker);
-	commit(co);
+	planner_commit_cells(co, broker);
 }
 
 const char *planner_removing_obstacle(const struct console *co)
 {
-	if (!is_in_matrix(co))
-		return needs_matrix;
 	if (map_count(co->planner->form.selected) == 0 && !cell_here(co).is_planned)
 		return "The plan has no replica of this partition on this broker.";
 	return NULL;
@@ -134,7 +159,7 @@ void planner_remove_replica(struct console *co)
 	int32_t broker = hold_cursor(co);
 	size_t n_last = plan_cells_remove(co->planner->form.ed, planner_targets(co), broker);
 
-	commit(co);
+	planner_commit_cells(co, broker);
 	if (n_last > 0)
 		console_say(co, true,
 			"Broker %d keeps the last replica of %s. Add another replica first.",
@@ -156,8 +181,6 @@ void planner_edit_replicas(struct console *co)
 
 const char *planner_leader_obstacle(const struct console *co)
 {
-	if (!is_in_matrix(co))
-		return needs_matrix;
 	if (map_count(co->planner->form.selected) > 0)
 		return NULL;
 	if (!cell_here(co).is_planned)
@@ -170,7 +193,7 @@ void planner_make_leader(struct console *co)
 	int32_t broker = hold_cursor(co);
 
 	plan_cells_lead(co->planner->form.ed, planner_targets(co), broker);
-	commit(co);
+	planner_commit_cells(co, broker);
 }
 
 /* With a selection that lacks the cursor's row, its first replica on that broker decides. */
@@ -198,25 +221,28 @@ const char *planner_dirs_obstacle(const struct console *co)
 {
 	const struct plan_form *form = &co->planner->form;
 
-	if (!is_in_matrix(co) || map_count(form->selected) > 0)
+	if (map_count(form->selected) > 0)
 		return NULL;
 	if (!cell_here(co).is_planned)
 		return "Only a replica has a log dir. {Add-replica} to add one here.";
 	return next_dir(form, co->ar) ? NULL : "The broker has reported no other usable log dir.";
 }
 
-void planner_edit_dirs(struct console *co)
+void planner_next_dir(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
-
-	if (!is_in_matrix(co)) {
-		planner_edit_cell(co, INPUT_DIRS);
-		return;
-	}
 	int32_t broker = hold_cursor(co);
 	const char *dir = next_dir(form, co->key_ar);
 
 	if (dir)
 		plan_cells_set_dir(form->ed, planner_targets(co), broker, dir);
-	commit(co);
+	planner_commit_cells(co, broker);
+}
+
+void planner_edit_dirs(struct console *co)
+{
+	if (is_in_matrix(co))
+		planner_next_dir(co);
+	else
+		planner_edit_cell(co, INPUT_DIRS);
 }

@@ -40,23 +40,29 @@ static void check_dir(struct goal_form *gf, const struct cluster *cl, struct for
 }
 
 /* Unchecking all also covers a broker that has no box now, and may get one later. */
-static void check_brokers(struct goal_form *gf, const struct cluster *cl, struct form_edit edit)
+static void check_brokers(struct goal_form *gf, const struct view *view, struct form_edit edit)
 {
+	const struct cluster *cl = view->cl;
+
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
-		bool is_meant = edit.item == BROKER_NONE || edit.item == br->id;
+		bool is_meant = edit.item == br->id;
 
+		if (edit.item == BROKER_NONE)
+			is_meant = plan_broker_matches(cl, br->id, view->qu.text);
 		if (is_meant && (!edit.is_checked || !goal_form_barrier(gf, edit.id, br)))
 			goal_form_check(gf, edit.id, br->id, edit.is_checked);
 	}
 }
 
-static void set_value(struct goal_form *gf, const struct cluster *cl, struct form_edit edit)
+static void set_value(struct goal_form *gf, const struct view *view, struct form_edit edit)
 {
+	const struct cluster *cl = view->cl;
+
 	if (edit.id < GOAL_SETS)
-		check_brokers(gf, cl, edit);
+		check_brokers(gf, view, edit);
 	else if (edit.id < GOAL_TEXTS_END)
-		str_printf(gf->texts[edit.id].typed, FORM_TEXT_MAX, "%s", edit.text);
+		goal_form_type(gf, edit.id, edit.text);
 	else if (edit.id == CHOICE_JOB)
 		step_job(gf, edit.step);
 	else if (edit.id == CHOICE_BROKER)
@@ -109,7 +115,7 @@ void planner_edit_goal(struct console *co, struct form_edit edit)
 		console_show(co, &job_page);
 		console_move_to(co, form->goal.job->name);
 	} else {
-		set_value(&form->goal, form->fa.cl, edit);
+		set_value(&form->goal, screens_top(&co->st)->view, edit);
 		planner_goal_changed(co);
 	}
 }

@@ -46,7 +46,8 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 void planner_take(struct console *co, struct plan_editor *ed, const char *name, const char *path);
 /* Forgets the plan and its draft. No screen of the plan may be open. */
 void planner_close(struct console *co);
-/* Shows the matrix or the list, whichever the operator has used last. */
+/* Shows the matrix or the list, whichever the operator has chosen, or else the matrix if it fits.
+ */
 void planner_show_rows(struct console *co);
 void planner_keep_draft(struct console *co);
 void planner_list_drafts(struct console *co);
@@ -72,6 +73,16 @@ size_t planner_commit(struct console *co);
 bool planner_stage_cell(struct console *co, const char *text, struct err *err);
 /* Moves the form's cursor to the row, if necessary without the filter. */
 void planner_reveal(struct console *co, const char *key);
+
+/* planner_matrix.c */
+/* Commits the staged edits of cells, and moves the cursor to the broker's cell. */
+void planner_commit_cells(struct console *co, int32_t broker);
+/* Both panes depend on the cursor. */
+void planner_describe_again(const struct console *co);
+
+/* planner_choice.c */
+void planner_open_choice(struct console *co, enum choice_kind kind, int32_t subject);
+void planner_choice_key(struct console *co, const struct term_event *ev);
 
 /* planner_prompt.c: for a question whose answer Tab completes from the cluster. */
 void planner_answer_key(struct console *co, const struct term_event *ev);

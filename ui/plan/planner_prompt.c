@@ -38,7 +38,7 @@ void planner_resume_typing(struct console *co, struct typed_cell cell)
 	const char *key = plan_key_text(cell.row, co->key_ar);
 
 	console_show(co, &goal_page);
-	form->shows_list = true;
+	form->layout = &plan_list;
 	planner_show_rows(co);
 	if (!console_move_to(co, key))
 		planner_toggle_unchanged(co);
@@ -72,7 +72,7 @@ void planner_answer_key(struct console *co, const struct term_event *ev)
 	result = ev->key == KEYS_PASTE && ev->text ? prompt_paste_list(&co->pr, ev->text, ev->n)
 						   : console_answer_key(co, ev);
 	if (result == PROMPT_COMPLETE) {
-		prompt_complete(&co->pr, each_completion, co);
+		prompt_complete(&co->pr, 0, each_completion, co);
 		co->pr.note[0] = '\0'; /* the footer lists the completions */
 	}
 	if (result == PROMPT_COMPLETE || result == PROMPT_EDITED)
@@ -81,13 +81,6 @@ void planner_answer_key(struct console *co, const struct term_event *ev)
 		plan_edit_cancel(form->ed);
 		form->is_typing = false;
 	}
-}
-
-int planner_edited_column(const struct console *co)
-{
-	const char *column = co->question.input == INPUT_DIRS ? "dirs" : "new";
-
-	return co->planner->form.is_typing ? view_column(screens_top(&co->st)->type, column) : -1;
 }
 
 /* ---- the footer ---- */
@@ -119,6 +112,14 @@ static void put_finding(const struct console *co, struct cell *cell)
 			&(struct first_finding){ cell, co->ar });
 }
 
+bool planner_row_has_error(const struct console *co)
+{
+	struct cell finding = { .style = CELL_NORMAL };
+
+	put_finding(co, &finding);
+	return finding.style == plan_severity_style(SEVERITY_ERROR);
+}
+
 static struct plan_footer question_footer(const struct console *co)
 {
 	const struct plan_ui *pl = co->planner;
@@ -146,15 +147,12 @@ static const char *row_help(const struct console *co)
 	const char *only = goal->later ? NULL : goal->selection;
 	const char *why = sc->view->has_side ? "" : candidates_row_text(form, co->ar);
 	SCOPED_STRBUF(text);
-	struct item it;
 
 	if (!goal->selection && form->topics.n > 0)
 		only = str_counted(co->ar, form->topics.n, "topic");
 	if (str_same(only, str_counted(co->ar, form->fa.cl->n_topics, "topic")))
 		only = NULL;
-	if (sc->type == &plan_list && view_item(sc->view, screen_key(sc), &it) && it.pt)
-		strbuf_printf(&text, "Now on %s. ", plan_places_text(&it, false));
-	else if (*why)
+	if (*why)
 		strbuf_printf(&text, "%s ", why);
 	if (goal->has_options)
 		strbuf_printf(&text, "Goal: --%s. ", goal->text);
@@ -208,8 +206,7 @@ static struct plan_footer form_footer(const struct console *co)
 
 	if (advice)
 		footer.hint.text = console_advice(co, advice);
-	else if (screens_top(&co->st)->type == &plan_matrix && !needs_all_lines &&
-		!pane_explains_cell(co))
+	else if (!needs_all_lines && !pane_explains_cell(co))
 		footer.hint = candidates_cell_text(&co->planner->form, co->ar);
 	return footer;
 }
@@ -237,16 +234,18 @@ static void add_goal_findings(const struct console *co, struct plan_footer *foot
 {
 	const struct screen *sc = screens_top(&co->st);
 	const struct goal_result *result = goal_result_of(&co->planner->form.goal);
-	struct cell error = { 0 }, more = cell_of(CELL_DIM, "PgDn shows more.");
 
 	if (sc->type != &goal_page || sc->view->has_side || !result || result->n_findings == 0)
 		return;
-	if (result->findings[0].severity == SEVERITY_ERROR) {
-		error = cell_of(CELL_WRONG, arena_strdup(co->ar, result->findings[0].text));
-		more = cell_of(CELL_WRONG, arena_printf(co->ar, "%s %s", error.text, more.text));
-	}
-	footer->text = has_more_rows(co) ? more : error;
-	footer->height += count_lines(co, more.text); /* the same while the page scrolls */
+	enum severity severity = result->findings[0].severity;
+	struct cell first = cell_of(
+		plan_severity_style(severity), arena_strdup(co->ar, result->findings[0].text));
+
+	first = names_fit(console_names(co), first, (size_t)co->width, co->ar);
+	if (severity == SEVERITY_ERROR || has_more_rows(co))
+		footer->text = first;
+	/* The height is the same while the page scrolls. */
+	footer->height += severity == SEVERITY_ERROR ? count_lines(co, first.text) : 1;
 }
 
 /* The last warning stays above the question, however long the page is. */
@@ -264,6 +263,8 @@ struct plan_footer planner_footer(const struct console *co)
 	const struct form_field *field = console_field(co);
 	struct plan_footer footer = { .height = 1 };
 
+	if (co->planner->form.choice.kind != CHOICE_CLOSED)
+		return (struct plan_footer){ 0 };
 	if (co->pr.kind == PROMPT_QUESTION)
 		return question_footer(co);
 	if (co->pr.kind == PROMPT_CONFIRM)

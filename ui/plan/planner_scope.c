@@ -91,15 +91,24 @@ void planner_show_goal(struct console *co)
 	planner_list_drafts(co);
 	planner_goal_changed(co);
 	tablewin_reset(&console_show(co, &goal_page)->tw);
+	console_filter(co, "");
 	if (!planner_go_to_field(co, BUTTON_CONTINUE) && !planner_go_to_field(co, BUTTON_RUN))
 		planner_go_to_field(co, CHOICE_JOB);
 }
 
 void planner_enter(struct console *co, bool is_reassign)
 {
+	struct goal_form *gf = &co->planner->form.goal;
+
 	planner_reset_goal(co);
 	if (is_reassign)
 		take_scope(co, screens_top(&co->st));
+	bool is_one_partition = (console_where(co) & IN_TOPIC) && gf->scope.n_replicas == 1;
+
+	if (is_one_partition)
+		gf->job = goal_job_of(GOAL_KINDS, false);
 	planner_show_goal(co);
 	planner_go_to_field(co, CHOICE_JOB);
+	if (is_one_partition)
+		planner_review(co);
 }

@@ -30,6 +30,7 @@ static void prepare(struct console *co)
 		return;
 	form->run = run_new(plan->ed->plan, fa.cl, &settings, fa.now);
 	run_note_accepted_loss(form->run, plan->ed->check, fa.now);
+	fa.is_in_form = true;
 	if (!plan->refusal)
 		run_check_start(form->findings, form->run, &fa, form->is_additional);
 	str_printf(
@@ -39,13 +40,14 @@ static void prepare(struct console *co)
 void planner_start_update(struct console *co)
 {
 	struct plan_form *plan = &co->planner->form;
-	bool was_for_run = plan->fa.is_for_run;
+	bool was_for_run = plan->fa.is_for_run, was_in_form = plan->fa.is_in_form;
 
 	plan->refusal = runs_refusal(co);
 	if (!plan->refusal && co->world.op.unwritable.code != ERR_NONE)
 		plan->refusal = co->world.op.unwritable.text;
-	plan->fa.is_for_run = !plan->refusal && !(console_where(co) & IN_COMMANDS);
-	plan->version += plan->fa.is_for_run != was_for_run;
+	plan->fa.is_in_form = !(console_where(co) & IN_COMMANDS);
+	plan->fa.is_for_run = !plan->refusal && plan->fa.is_in_form;
+	plan->version += plan->fa.is_for_run != was_for_run || plan->fa.is_in_form != was_in_form;
 	if (screens_main(&co->st)->type != &start_page)
 		start_form_type(plan, TEXT_CONFIRM, "");
 	else if (co->runs->plan_version != plan->version)

@@ -100,10 +100,7 @@ enum action keymap_by_name(uint64_t where, const char *name)
 
 const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
 {
-	struct lineedit le;
-
 	out[0] = '\0';
-	lineedit_clear(&le);
 	for (size_t i = 0; i < sizeof(keymap_names) / sizeof(keymap_names[0]); i++)
 		if (keymap_names[i].key == key)
 			str_printf(out, KEYMAP_KEY_MAX, "%s", keymap_names[i].name);
@@ -113,8 +110,8 @@ const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
 		str_printf(out, KEYMAP_KEY_MAX, "Ctrl-%c", key + '@');
 	else if (key > KEYS_F0 && key <= KEYS_F_LAST)
 		str_printf(out, KEYMAP_KEY_MAX, "F%d", key - KEYS_F0);
-	else if (key < KEYS_UP && lineedit_insert(&le, key))
-		str_printf(out, KEYMAP_KEY_MAX, "%s", le.text);
+	else if (key < KEYS_UP && utf8_cp_columns(key) >= 0)
+		out[lineedit_encode(key, out)] = '\0';
 	else
 		str_printf(out, KEYMAP_KEY_MAX, "This key");
 	return out;

@@ -5,6 +5,11 @@
 
 #include "base/utf8.h"
 
+size_t lineedit_room(const struct lineedit *le)
+{
+	return (le->is_list ? LINEEDIT_LIST_MAX : LINEEDIT_MAX) - 1;
+}
+
 void lineedit_clear(struct lineedit *le)
 {
 	le->text[0] = '\0';
@@ -12,7 +17,7 @@ void lineedit_clear(struct lineedit *le)
 }
 
 /* Encodes a code point that utf8_cp_columns accepts. Returns its bytes. */
-static size_t lineedit_encode(int32_t cp, char out[4])
+size_t lineedit_encode(int32_t cp, char out[4])
 {
 	static const unsigned char leads[] = { [1] = 0, [2] = 0xc0, [3] = 0xe0, [4] = 0xf0 };
 	size_t n = cp < 0x80 ? 1 : cp < 0x800 ? 2 : cp < 0x10000 ? 3 : 4;
@@ -31,7 +36,7 @@ bool lineedit_insert(struct lineedit *le, int32_t cp)
 	if (utf8_cp_columns(cp) < 0)
 		return false;
 	n = lineedit_encode(cp, bytes);
-	if (le->len + n >= LINEEDIT_MAX)
+	if (le->len + n > lineedit_room(le))
 		return false;
 	memmove(le->text + le->at + n, le->text + le->at, le->len - le->at + 1);
 	memcpy(le->text + le->at, bytes, n);
@@ -126,11 +131,16 @@ void lineedit_delete_word(struct lineedit *le)
 
 void lineedit_window(const struct lineedit *le, size_t width, size_t *begin, size_t *cursor)
 {
-	size_t from = 0;
+	size_t from = le->at;
 
 	/* The cursor needs a column of its own behind the text. */
-	while (from < le->at && utf8_columnsn(le->text + from, le->at - from) + 1 > width)
-		from = lineedit_after(le, from);
+	while (from > 0) {
+		size_t before = lineedit_before(le, from);
+
+		if (utf8_columnsn(le->text + before, le->at - before) + 1 > width)
+			break;
+		from = before;
+	}
 	*begin = from;
 	*cursor = le->at > from ? utf8_columnsn(le->text + from, le->at - from) : 0;
 }

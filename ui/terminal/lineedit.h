@@ -11,13 +11,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { LINEEDIT_MAX = 512 }; /* bytes, NUL included */
+enum { LINEEDIT_MAX = 512, LINEEDIT_LIST_MAX = 256 * 1024 }; /* bytes, NUL included */
 
 struct lineedit {
-	char text[LINEEDIT_MAX]; /* valid UTF-8, terminated */
+	char text[LINEEDIT_LIST_MAX]; /* valid UTF-8, terminated */
+	bool is_list;            /* it may be longer than LINEEDIT_MAX */
 	size_t len, at;          /* bytes; the cursor stands before text[at] */
 };
 
+size_t lineedit_encode(int32_t cp, char out[4]); /* as UTF-8; returns the bytes */
+size_t lineedit_room(const struct lineedit *le); /* the most bytes that it holds */
 void lineedit_clear(struct lineedit *le);
 /* Replaces the text, cursor at its end; invalid UTF-8 and control characters are left out, what does not fit is cut. */
 void lineedit_set(struct lineedit *le, const char *text);

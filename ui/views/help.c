@@ -220,6 +220,7 @@ void help_marks(const struct help_sink *si)
 	help_entry(si, "?", "unknown");
 	help_entry(si, "-", "none");
 	help_entry(si, "…", "the text is cut to fit its column; $ in ASCII");
+	help_entry(si, "?a…b", "the column is too narrow to show how this name differs");
 	help_entry(si, "1.2 TiB?", "at least: some brokers have not reported yet");
 	help_entry(si, "≤03:09", "at 03:09 or earlier: kafops started after the change");
 	help_entry(si, "≥2h", "for 2 hours or longer, for the same reason");

@@ -15,6 +15,11 @@
 /* In a pane of WRAP_HEIGHT lines, a head line may take HEAD_LINES. The table keeps TABLE_MIN. */
 enum { WRAP_HEIGHT = 12, HEAD_LINES = 3, TABLE_MIN = 3 };
 enum { ROOMY_WIDTH = 120, LEGEND_LINES = 2 };
+enum {
+	TITLE_MARGIN = 30,
+	NAME_INDENT = 2,
+	NAME_SHARE = 3
+}; /* a name takes at most a third of the lines */
 
 struct painter {
 	const struct screens *st;
@@ -114,7 +119,11 @@ static const char *age_text(const struct painter *pa, const struct screen *sc)
 static const char *right_text(const struct painter *pa, const struct screen *sc)
 {
 	const struct table *tb = screen_table(sc);
+	bool is_cut_form = sc->view->form_fields && sc->tw.top + sc->tw.page < tb->n_rows;
 
+	if (is_cut_form)
+		return arena_printf(
+			pa->ar, "%zu more below (PgDn)", tb->n_rows - sc->tw.top - sc->tw.page);
 	if (!sc->type->is_text || tb->n_rows <= sc->tw.page)
 		return tb->sort_text;
 	return arena_printf(pa->ar, "lines %zu to %zu of %zu", sc->tw.top + 1,
@@ -126,8 +135,9 @@ static int put_title(const struct painter *pa, const struct screen *sc, int x)
 	const struct table *tb = screen_table(sc);
 	int room = sc->rect.width - x;
 	struct cell title =
-		cell_slice(pa->ar, table_title(tb, pa->ar), 0, title_length(tb->title, room));
+		names_fit(tb->names, table_title(tb, pa->ar), (size_t)MAX(room, 0), pa->ar);
 
+	title = cell_slice(pa->ar, title, 0, title_length(title.text, room));
 	return put_styled_label(x, room, STYLE_STRONG, title);
 }
 
@@ -174,7 +184,7 @@ static void paint_foot(const struct view *view, struct rect *body)
 	}
 }
 
-static void paint_head(const struct screen *sc, struct rect *body)
+static void paint_head(const struct painter *pa, const struct screen *sc, struct rect *body)
 {
 	struct cell head[VIEW_HEAD_MAX];
 	size_t n = screen_head(sc, head), n_rows = screen_table(sc)->n_rows;
@@ -185,10 +195,66 @@ static void paint_head(const struct screen *sc, struct rect *body)
 		/* A view that wraps its own lines doesn't know of the indent. */
 		bool fits = head[i].text && canvas_columns(head[i].text) <= sc->rect.width - 2;
 		int room = fits ? 1 : MIN(most, body->height - kept);
-		int lines = paragraph_paint(body->y, body->width, room, head[i]);
+		struct cell line = names_fit(
+			screen_table(sc)->names, head[i], (size_t)MAX(body->width - 2, 0), pa->ar);
+		int lines = paragraph_paint(body->y, body->width, room, line);
 
 		body->y += lines;
 		body->height -= lines;
+	}
+}
+
+/* The lines for the whole name of the cursor's row. Their number is the same for all rows. */
+static struct rect take_name_lines(
+	const struct painter *pa, const struct screen *sc, size_t col, struct rect *body)
+{
+	const struct table *tb = screen_table(sc);
+	struct rect name = { .x = NAME_INDENT, .width = sc->rect.width - NAME_INDENT };
+
+	if (col == tb->n_cols || tb->n_rows == 0 || sc != screens_top(pa->st) || name.width <= 0)
+		return name;
+	const struct screen *details = sc->type->has_details && sc == screens_main(pa->st)
+		? panes_shown(pa->st, PANE_SECOND)
+		: NULL;
+
+	if (details && (sc->type->where & (IN_TOPICS | IN_DELETIONS)) &&
+		details->rect.width >= tb->cols[col].widest + TITLE_MARGIN)
+		return name; /* their title has it */
+	name.height = MIN((tb->cols[col].widest - 1) / name.width + 1, body->height / NAME_SHARE);
+	body->height -= name.height;
+	name.y = body->y + body->height;
+	return name;
+}
+
+/* The bytes of a name's first line. It ends after a separator, if the other lines hold the rest. */
+static size_t line_bytes(const char *name, size_t width, size_t n_lines)
+{
+	size_t most = utf8_fit(name, width), len = most;
+
+	if (n_lines == 1 || !name[most])
+		return strlen(name);
+	while (len > 0 && !strchr("-._/", name[len - 1]))
+		len--;
+	return utf8_columns(name + len) <= width * (n_lines - 1) ? len : most;
+}
+
+static void paint_whole_name(const struct painter *pa, const struct screen *sc, size_t col,
+	size_t columns, struct rect place)
+{
+	const struct table *tb = screen_table(sc);
+
+	if (place.height == 0 || sc->tw.row >= tb->n_rows)
+		return;
+	const char *name = table_row(tb, sc->tw.row, pa->ar).cells[col].text;
+
+	if (!name || utf8_columns(name) <= columns)
+		return;
+	for (int i = 0; i < place.height; i++) {
+		size_t len = line_bytes(name, (size_t)place.width, (size_t)(place.height - i));
+
+		canvas_put(place.x, place.y + i, place.width, STYLE_PLACE,
+			arena_strndup(pa->ar, name, len));
+		name += len;
 	}
 }
 
@@ -198,7 +264,6 @@ static void paint_table(const struct painter *pa, struct screen *sc, struct rect
 	int titles_y = sc->type->is_dense ? -1 : 0; /* at -1, they are cut off */
 
 	sc->table_y = body.y + titles_y;
-	sc->tw.is_roomy = is_roomy(pa) && !sc->type->is_dense;
 	sc->tw.is_unfocused = sc != screens_top(pa->st);
 	sc->tw.hides_cursor = sc->tw.is_unfocused && sc != screens_main(pa->st);
 	tablewin_sync(&sc->tw, tb, (size_t)MAX(body.height - titles_y - 1, 0));
@@ -231,9 +296,16 @@ static void paint_pane(const struct painter *pa, struct screen *sc)
 	if (panes_have_legends(pa->st))
 		paint_legend(screen_legend(sc), &body);
 	paint_foot(sc->view, &body);
-	paint_head(sc, &body);
+	paint_head(pa, sc, &body);
+	sc->tw.is_roomy = is_roomy(pa) && !sc->type->is_dense;
+	size_t columns;
+	size_t cut_column = tablewin_cut_column(&sc->tw, screen_table(sc), rect.width, &columns);
+	struct rect name = take_name_lines(pa, sc, cut_column, &body);
+
 	paint_empty(screen_table(sc), body);
 	paint_table(pa, sc, body);
+	canvas_clip(rect.x, rect.y, rect.width, rect.height);
+	paint_whole_name(pa, sc, cut_column, columns, name);
 	canvas_clip(rect.x, rect.y, rect.width, 1);
 	if (has_rule(sc))
 		paint_labels(pa, sc);

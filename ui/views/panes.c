@@ -18,8 +18,10 @@ enum {
 
 	SIDE_COLUMNS_MAX = 60,
 	MAIN_COLUMNS_MIN = 80,
-	STRIP_COLUMNS = 14,
+	DETAILS_COLUMNS_MIN = 54,
 	DETAILS_PERCENT = 45,
+	DETAILS_SHARE = 3,  /* below a long list, they take a third of the lines */
+	DETAILS_LINES = 15, /* or up to so many */
 	LIST_LINES_MIN = 8,
 	PROGRESS_SHARE = 5 /* at most a fifth of the lines */
 };
@@ -235,27 +237,25 @@ static struct screen *want_details(struct arrangement *ar)
 	return list->panes[PANE_SECOND];
 }
 
-static bool are_details_beside(const struct arrangement *ar)
-{
-	int width = ar->room.area.width, height = ar->room.terminal_height;
-
-	if ((ar->sc->type->where & long_lists) || height < PANES_TALL)
-		return width >= DETAILS_FROM;
-	return width >= WIDE_LIST_DETAILS_FROM;
-}
-
+/* The list keeps all its columns, so that a wider terminal never shows fewer. 0: too few are left.
+ */
 static int details_columns(const struct arrangement *ar)
 {
-	int width = ar->room.area.width, kept = MAIN_COLUMNS_MIN + LAYOUT_DIVIDER;
+	int width = ar->room.area.width;
+	int list = MAX((int)table_wanted_columns(screen_table(ar->sc)), MAIN_COLUMNS_MIN);
+	int spare = MIN(width - list - LAYOUT_DIVIDER, width * DETAILS_PERCENT / 100);
 
-	if (ar->sc->type->where == IN_TOPICS)
-		kept += STRIP_COLUMNS;
-	return MIN(width * DETAILS_PERCENT / 100, width - kept);
+	if (width < DETAILS_FROM || spare < DETAILS_COLUMNS_MIN)
+		return 0;
+	bool has_long_rows =
+		!(ar->sc->type->where & long_lists) && ar->room.terminal_height >= PANES_TALL;
+
+	return has_long_rows && width < WIDE_LIST_DETAILS_FROM ? 0 : spare;
 }
 
 static void add_details(struct arrangement *ar)
 {
-	bool is_beside = are_details_beside(ar);
+	bool is_beside = details_columns(ar) > 0;
 
 	if (!is_beside && ar->room.terminal_height < PANES_TALL)
 		return;
@@ -269,17 +269,31 @@ static void add_details(struct arrangement *ar)
 			usual_lines(ar->sc).most + (int)list->n_foot + (list->legend != NULL) + 1;
 
 		ar->rows[0].most = MAX(lines, LIST_LINES_MIN);
-		add_row(ar, details, 1, INT_MAX);
+		int height = ar->room.area.height,
+		    share = MAX(height / DETAILS_SHARE, DETAILS_LINES);
+
+		add_row(ar, details, 1, height - ar->rows[0].most > share ? INT_MAX : share);
 	}
+}
+
+static int side_columns(int width)
+{
+	return MIN(MIN(width / 3, width - MAIN_COLUMNS_MIN - LAYOUT_DIVIDER), SIDE_COLUMNS_MAX);
+}
+
+int panes_main_columns(const struct screens *st)
+{
+	if (st->hides_panes || st->width < SIDE_FROM)
+		return st->width;
+	return st->width - side_columns(st->width) - LAYOUT_DIVIDER;
 }
 
 static void add_side(struct arrangement *ar)
 {
 	struct screen *side = want_pane(ar, PANE_SECOND, ar->sc->type->side, ar->sc->view->arg);
-	int width = ar->room.area.width, spare = width - MAIN_COLUMNS_MIN - LAYOUT_DIVIDER;
 
 	if (lines_of(side).most > 0)
-		add_right(ar, side, MIN(MIN(width / 3, spare), SIDE_COLUMNS_MAX));
+		add_right(ar, side, side_columns(ar->room.area.width));
 }
 
 static void add_progress(struct arrangement *ar)

@@ -28,6 +28,8 @@ struct pane_room {
 bool panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now);
 /* NULL if that pane isn't shown. */
 struct screen *panes_shown(const struct screens *st, int pane);
+/* The width of a view that has a side pane. */
+int panes_main_columns(const struct screens *st);
 /* The progress in one line doesn't count. */
 bool panes_are_several(const struct screens *st);
 /* Each pane shows its own legend. Otherwise the line of messages has that of the focused pane. */

@@ -6,7 +6,6 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/strset.h"
 #include "base/utf8.h"
 #include "ui/terminal/canvas.h"
 #include "view/list/table.h"
@@ -36,6 +35,20 @@ static size_t tablewin_top_max(const struct tablewin *tw, const struct table *tb
 	return tb->n_rows > tw->page ? tb->n_rows - tw->page : 0;
 }
 
+/* The heading then covers the first line. */
+static bool tablewin_has_passed_heading(const struct tablewin *tw, const struct table *tb)
+{
+	return tw->top > tb->heading && tw->top + 1 < tb->heading_end && tw->page > 1;
+}
+
+/* The line below the cursor's row may continue it, as a field's error does. */
+static size_t tablewin_last_line(const struct tablewin *tw, const struct table *tb)
+{
+	bool is_continued = tw->page > 1 && tw->row + 1 < tb->n_rows && !*tb->key(tb, tw->row + 1);
+
+	return tw->row + is_continued;
+}
+
 /* Keeps the cursor in the table, the top in bounds and the cursor in sight. */
 static void tablewin_clamp(struct tablewin *tw, const struct table *tb)
 {
@@ -49,10 +62,14 @@ static void tablewin_clamp(struct tablewin *tw, const struct table *tb)
 		tw->top = top_max;
 	if (!tw->has_cursor || !tw->page)
 		return;
+	size_t last = tablewin_last_line(tw, tb);
+
 	if (tw->row < tw->top)
 		tw->top = tw->row;
-	else if (tw->row >= tw->top + tw->page)
-		tw->top = tw->row - tw->page + 1;
+	else if (last >= tw->top + tw->page)
+		tw->top = last - tw->page + 1;
+	if (tw->row == tw->top && tablewin_has_passed_heading(tw, tb))
+		tw->top--;
 }
 
 static void tablewin_hold(struct tablewin *tw, const struct table *tb)
@@ -184,22 +201,21 @@ struct tablewin_cols {
 	size_t n_hidden; /* for lack of room */
 };
 
-/* Replaces `widths` with those for one more blank between columns. False: that would hide too much. */
+/* Replaces `widths` with those for two blanks between all columns. False: that would hide something. */
 static bool tablewin_spread(struct column *cols, size_t n_cols, int width, uint16_t *widths)
 {
-	enum { MINOR_NEED = 6, LONG_TEXT = 60 };
+	enum { LONG_TEXT = 60 };
 	uint16_t spread[TABLE_COLUMNS_MAX];
 
 	for (size_t i = 0; i < n_cols; i++) {
 		cols[i].min++;
 		cols[i].max++;
+		cols[i].right = false;
 	}
 	table_layout(&(struct table){ cols, .n_cols = n_cols }, (size_t)width + 1, spread);
 	for (size_t i = 0; i < n_cols; i++) {
-		bool is_spared = spread[i] == 0 && cols[i].need >= MINOR_NEED;
-
 		spread[i] -= spread[i] > 0;
-		if (spread[i] < widths[i] && spread[i] < LONG_TEXT && !is_spared)
+		if (spread[i] < widths[i] && spread[i] < LONG_TEXT)
 			return false;
 	}
 	memcpy(widths, spread, n_cols * sizeof(*widths));
@@ -211,7 +227,7 @@ static struct tablewin_cols tablewin_cols(const struct tablewin *tw, const struc
 	struct column cols[TABLE_COLUMNS_MAX];
 	struct tablewin_cols tc = { 0 };
 	bool has_titles = tw->has_cursor && tb->n_cols > 0 && *tb->cols[0].title;
-	int x = TABLEWIN_MARK, gap = 1;
+	int x = TABLEWIN_MARK;
 
 	for (size_t i = 0; i < tb->n_cols; i++) {
 		cols[i] = tb->cols[i];
@@ -219,12 +235,14 @@ static struct tablewin_cols tablewin_cols(const struct tablewin *tw, const struc
 			cols[i].need = NEED_NEVER;
 	}
 	table_layout(&(struct table){ cols, .n_cols = tb->n_cols }, width > 0 ? (size_t)width : 0, tc.widths);
-	if (tw->is_roomy && has_titles && tablewin_spread(cols, tb->n_cols, width, tc.widths))
-		gap++;
+	bool is_spread = tw->is_roomy && has_titles && tablewin_spread(cols, tb->n_cols, width, tc.widths);
+
 	for (size_t i = 0; i < tb->n_cols; i++) {
-		tc.x[i] = x;
+		int gap = (int)table_gap(tb, tc.widths, i);
+
+		tc.x[i] = x + (is_spread && gap > 0 ? 2 : gap);
 		if (tc.widths[i] > 0)
-			x += tc.widths[i] + gap;
+			x = tc.x[i] + tc.widths[i];
 		else if (cols[i].need != NEED_NEVER)
 			tc.n_hidden++;
 	}
@@ -252,12 +270,12 @@ static void tablewin_paint_header(const struct table *tb, const struct tablewin_
 		if (!w)
 			continue;
 		if (co->right)
-			canvas_put_right(at, y, w - co->is_apart, style, co->title);
+			canvas_put_right(at, y, w, style, co->title);
 		else
-			canvas_put(at, y, w, style, co->title);
+			canvas_put(at, y, w, style, column_heading(co));
 		/* The blank between columns says which way it is sorted. */
 		if (sorted && at + w < width) {
-			int used = co->right ? w - co->is_apart : canvas_columns(co->title);
+			int used = co->right ? w : canvas_columns(column_heading(co));
 
 			canvas_put(at + (used < w ? used : w), y, 1, style, tb->sort_desc ? "↓" : "↑");
 		}
@@ -273,46 +291,7 @@ static bool tablewin_is_title(const struct row *row)
 	return row->cells[0].text != NULL;
 }
 
-/* Names on view, sorted, each once: where one is shortened, what differs from its neighbours stays visible. */
-struct tablewin_names {
-	size_t col;      /* n_cols: no name is shortened */
-	struct strset set;
-};
-
-static struct tablewin_names tablewin_names(const struct tablewin *tw, const struct table *tb, const struct tablewin_cols *tc, size_t rows, struct arena *ar)
-{
-	struct tablewin_names na = { .col = 0 };
-	const char **texts;
-	size_t n = 0;
-
-	while (na.col < tb->n_cols && !(tb->cols[na.col].is_name && tc->widths[na.col] > 0 && tc->widths[na.col] < tb->cols[na.col].max))
-		na.col++;
-	if (na.col == tb->n_cols)
-		return na;
-	arena_clear(ar);
-	texts = arena_alloc(ar, (rows + 1) * sizeof(*texts));
-	for (size_t i = 0; i < rows && tw->top + i < tb->n_rows; i++) {
-		struct row row = { .mark = ' ' };
-		const char *text;
-
-		tb->fill(tb, tw->top + i, &row, ar);
-		text = row.cells[na.col].text;
-		texts[n++] = arena_strdup(ar, text ? text : "");
-	}
-	strset_fill(&na.set, texts, n);
-	return na;
-}
-
-static size_t tablewin_keep(const struct tablewin_names *na, size_t col, const char *text)
-{
-	char *const *at = col == na->col ? strset_find(&na->set, text) : NULL;
-
-	if (!at)
-		return 0;
-	return utf8_difference(text, at > na->set.v ? at[-1] : NULL, at + 1 < na->set.v + na->set.n ? at[1] : NULL);
-}
-
-static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb, const struct tablewin_cols *tc, const struct tablewin_names *na,
+static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb, const struct tablewin_cols *tc, struct arena *ar,
 	const struct row *row, bool cursor, int y, int width)
 {
 	unsigned base = canvas_style_of(row->style) | (cursor ? STYLE_CURSOR : 0);
@@ -326,20 +305,19 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb
 		base = STYLE_PLACE | (base & STYLE_CURSOR);
 	canvas_put(0, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
 	if (row->is_wide) {
-		canvas_put_cell(TABLEWIN_MARK, y, width - TABLEWIN_MARK, base, row->cells[0]);
+		canvas_put_cell(TABLEWIN_MARK, y, width - TABLEWIN_MARK, base,
+			names_fit(tb->names, row->cells[0], (size_t)(width - TABLEWIN_MARK), ar));
 		return;
 	}
 	for (size_t i = 0; i < tb->n_cols; i++) {
-		struct cell cell = row->cells[i];
 		int at = tc->x[i], w = tc->widths[i];
-		char cut[TABLE_CUT_MAX];
 
 		if (!w)
 			continue;
-		if (cell.text && cell.n_attrs == 0)
-			cell.text = table_cut(&tb->cols[i], cell.text, (size_t)w, tablewin_keep(na, i, cell.text), false, cut);
+		struct cell cell = table_fit(tb, i, row->cells[i], (size_t)w, ar);
+
 		if (tb->cols[i].right)
-			canvas_put_cell_right(at, y, w - tb->cols[i].is_apart, base, cell);
+			canvas_put_cell_right(at, y, w, base, cell);
 		else
 			canvas_put_cell(at, y, w, base, cell);
 	}
@@ -348,29 +326,29 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb
 void tablewin_paint(const struct tablewin *tw, const struct table *tb, int y, int width, int height, struct arena *ar)
 {
 	struct tablewin_cols tc = tablewin_cols(tw, tb, width);
-	struct tablewin_names na;
 
 	if (height <= 0)
 		return;
 	tablewin_paint_header(tb, &tc, y, width);
-	na = tablewin_names(tw, tb, &tc, (size_t)(height - 1), ar);
 	for (size_t i = 0; i < (size_t)(height - 1) && tw->top + i < tb->n_rows; i++) {
-		struct row row = table_row(tb, tw->top + i, ar);
+		struct row row = table_row(tb, i == 0 && tablewin_has_passed_heading(tw, tb) ? tb->heading : tw->top + i, ar);
 		bool is_current = tw->has_cursor && !tw->hides_cursor && tw->top + i == tw->row && *tb->key(tb, tw->row);
 
 		if (is_current && (!row.mark || row.mark == ' '))
 			row.mark = '>';
-		tablewin_paint_row(tw, tb, &tc, &na, &row, is_current && !tw->is_unfocused, y + 1 + (int)i, width);
+		tablewin_paint_row(tw, tb, &tc, ar, &row, is_current && !tw->is_unfocused, y + 1 + (int)i, width);
 	}
-	strset_fini(&na.set);
 }
 
-int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int width, size_t col, int *columns)
+size_t tablewin_cut_column(const struct tablewin *tw, const struct table *tb, int width, size_t *columns)
 {
 	struct tablewin_cols tc = tablewin_cols(tw, tb, width);
+	size_t col = 0;
 
+	while (col < tb->n_cols && (tc.widths[col] == 0 || tc.widths[col] >= tb->cols[col].widest))
+		col++;
 	*columns = col < tb->n_cols ? tc.widths[col] : 0;
-	return *columns > 0 ? tc.x[col] : -1;
+	return col;
 }
 
 enum tablewin_hit tablewin_hit(const struct tablewin *tw, const struct table *tb, int width, int dx, int dy, size_t *which)

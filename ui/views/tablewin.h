@@ -29,7 +29,7 @@ struct tablewin {
 	bool has_cursor;  /* false: a text to scroll in (help) */
 	bool is_unfocused; /* the cursor has no bar */
 	bool hides_cursor;
-	bool is_roomy;    /* two blanks between columns, if that costs only minor ones */
+	bool is_roomy;    /* two blanks between columns, if that hides nothing */
 };
 
 void tablewin_init(struct tablewin *tw, bool has_cursor);
@@ -54,8 +54,8 @@ void tablewin_copy_place(struct tablewin *to, const struct tablewin *from);
 /* Paints header and rows from line `y` on; `ar` is scratch. */
 void tablewin_paint(const struct tablewin *tw, const struct table *tb, int y, int width, int height, struct arena *ar);
 
-/* Where a column begins, and its width in *columns. Returns -1 if it is hidden. */
-int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int width, size_t col, int *columns);
+/* The first column that is too narrow for its names, or tb->n_cols. *columns gets its width. */
+size_t tablewin_cut_column(const struct tablewin *tw, const struct table *tb, int width, size_t *columns);
 
 /* What stands at a place of the rectangle last painted into: TABLEWIN_HEADER with the column, a row, or nothing. */
 enum tablewin_hit { TABLEWIN_NOTHING, TABLEWIN_HEADER, TABLEWIN_ROW };

@@ -6,6 +6,7 @@
 #ifndef CORE_CHANGE_COMMAND_H
 #define CORE_CHANGE_COMMAND_H
 
+#include "core/change/name_part.h"
 #include "core/change/request.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/severity.h"
@@ -65,6 +66,7 @@ struct command_words {
 	const char *question;         /* "Type how many topics to delete: " */
 	const char *answer_name;      /* "the number of topics" */
 	const char *answer;           /* what to type; NULL: Enter confirms */
+	struct name_part part;        /* of a long answer; the console takes it too */
 	const char *cluster; /* the cluster's name, if it must be typed next; "" if unknown */
 };
 

@@ -15,7 +15,7 @@ struct err;
 struct strbuf;
 struct pattern;
 
-enum { PATTERN_MAX_BYTES = 8192 };
+enum { PATTERN_MAX_BYTES = 8192 }; /* only a list of names may be longer */
 
 /* An empty pattern is an error too: for Kafka it matches nothing. Errors quote the pattern as it was typed. */
 struct pattern *pattern_new(const char *typed, struct err *err) __attribute__((warn_unused_result));
@@ -28,7 +28,7 @@ enum pattern_match { PATTERN_NO, PATTERN_YES, PATTERN_GAVE_UP };
 enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err *err);
 /* False also if `pn` is NULL or the match gave up. */
 bool pattern_matches(struct pattern *pn, const char *name);
-/* Appends the first item of a list such as "a,b.*" that matches none of the names. False: there is
+/* Appends the first item of a list such as "a,b.*" that matches none of the sorted names. False: there is
  * none, or the pattern has groups, classes or quoting, in which a comma may not end an item. */
 bool pattern_find_unmatched(
 	const struct pattern *pn, const char *const *names, size_t n, struct strbuf *out);

@@ -32,12 +32,20 @@ struct plan_facts {
 	const struct cluster *cl;
 	struct plan_settings settings;
 	bool is_for_run; /* kafops runs the plan: no warnings about Kafka's own tool */
+	bool is_in_form; /* findings name the form's fields, and a standing caveat is a note */
 	wall_ms now;     /* only for the forecast of a timetable */
 
 	bool is_throttle_pending; /* the console will ask for it, so its lack is no finding */
 	bool is_preview;          /* no offsets are read, so a loss that needs them is a warning */
 	bool accepts_loss;        /* of the records that the new brokers delete */
 };
+
+/* What a finding calls a setting. */
+static inline const char *plan_term(
+	const struct plan_facts *fa, const char *option, const char *field)
+{
+	return fa->is_in_form ? field : option;
+}
 
 /* The disk under a log dir. */
 struct volume {

@@ -36,10 +36,18 @@ enum goal_limit {
 	LIMIT_EXCLUDE_TOPIC,   /* a pattern */
 	LIMIT_BY,              /* "size" or "traffic" */
 	LIMIT_FACTOR,          /* "2" */
+	LIMIT_EXCLUDE_DIRS,    /* "3:/data/d2,4:/data/d1" */
 	GOAL_LIMITS
 };
 
 enum { GOAL_TOLERANCE = 50, GOAL_FREE_ALL = -1 };
+
+struct plan_goal;
+
+struct goal_dir {
+	int32_t broker;
+	const char *path;
+};
 
 struct goal {
 	enum goal_kind kind;
@@ -51,10 +59,12 @@ struct goal {
 	int64_t bytes; /* to free, or GOAL_FREE_ALL */
 
 	/* The limits. */
-	struct ids targets;    /* only these receive replicas; empty: all */
-	struct ids excluded;   /* these receive neither replicas nor leaders */
-	int tolerance;         /* of a balance, in tenths of a percent */
-	int64_t max_bytes;     /* that a balance copies; 0: no limit */
+	struct ids targets;             /* only these receive replicas; empty: all */
+	struct ids excluded;            /* these receive neither replicas nor leaders */
+	struct goal_dir *excluded_dirs; /* these receive no replicas */
+	size_t n_excluded_dirs;
+	int tolerance;               /* of a balance, in tenths of a percent */
+	int64_t max_bytes;           /* that a balance copies; 0: no limit */
 	const char *excluded_topics; /* a pattern; NULL: none */
 	bool by_traffic;             /* the balance evens out rates, not sizes */
 	int32_t most_replicas;       /* of a drained partition; 0: no limit */
@@ -93,6 +103,9 @@ bool goal_empties_dir(const struct goal *goal);
 bool goal_is_balance(enum goal_kind kind);
 /* The goal moves replicas or leaders off its `brokers`, or out of its log dir. */
 bool goal_relieves(const struct goal *goal);
+bool goal_excludes_dir(const struct goal *goal, int32_t broker, const char *path);
+bool plan_goal_excludes_dir(const struct plan_goal *all, int32_t broker, const char *path);
+void goal_put_excluded_dirs(struct strbuf *out, const struct goal *goal); /* as the limit's text */
 /* The goal or its limits name the broker as a target. */
 bool goal_names_target(const struct goal *goal, int32_t broker);
 /* The broker is one of `brokers`. */

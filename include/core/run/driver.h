@@ -22,6 +22,7 @@ struct run_facts {
 	wall_ms now;
 	mono_ms mono;
 	bool reuses_old_copies;  /* --reuse-old-copies of this process */
+	bool is_in_form;         /* findings name the form's fields */
 	wall_ms throttled_until; /* the last request of a throttled run that has ended; 0: none */
 };
 

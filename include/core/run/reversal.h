@@ -3,11 +3,12 @@
 #ifndef CORE_RUN_REVERSAL_H
 #define CORE_RUN_REVERSAL_H
 
+#include "core/reassign/plan_facts.h"
 #include "core/reassign/plan_goal.h"
 #include "core/run/run_list.h"
 
 /* Call it after goal_plan. `runs` may be NULL. */
-void reversal_check(struct plan *plan, const struct goal *goal, const struct cluster *cl,
-	const struct run_list *runs, wall_ms now);
+void reversal_check(struct plan *plan, const struct goal *goal, const struct plan_facts *fa,
+	const struct run_list *runs);
 
 #endif

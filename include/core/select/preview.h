@@ -33,6 +33,7 @@ struct preview_stem {
 };
 
 struct preview {
+	const struct cluster *cl;
 	bool is_empty;              /* nothing has been typed */
 	bool is_bad;                /* no pattern: `err` says where and why */
 	bool is_too_complex;        /* cut off at a name that is too much for it: `err` names it */

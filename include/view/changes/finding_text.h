@@ -10,6 +10,7 @@
 #include <stddef.h>
 
 struct arena;
+struct cluster;
 struct finding;
 struct strbuf;
 
@@ -25,7 +26,8 @@ struct finding_group {
 
 /* The groups of v[0..n), *n_groups of them, in the order of their first ones; mem_free() them, NULL for none. */
 struct finding_group *finding_groups(const struct finding *v, size_t n, size_t *n_groups);
-/* Without names where it is about all of the `n_topics` topics of the command (0: always with names). `out` is appended to. */
-void finding_group_text(const struct finding_group *fg, size_t n_topics, struct strbuf *out);
+/* Without names where it is about all of the `n_topics` topics of the command (0: always with names).
+ * With `cl`, long names are shortened. `out` is appended to. */
+void finding_group_text(const struct finding_group *fg, size_t n_topics, const struct cluster *cl, struct strbuf *out);
 
 #endif

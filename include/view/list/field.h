@@ -82,13 +82,11 @@ enum {
 	FIELD_RIGHT = 1 << 0,      /* aligned right */
 	FIELD_BIG_FIRST = 1 << 1,  /* sorts downward by default */
 	FIELD_GROWS = 1 << 2,      /* takes spare room, up to `max` */
-	FIELD_NAME = 1 << 3,       /* grows; is shortened in the middle */
-	FIELD_PATH = 1 << 4,       /* grows; is shortened at the left */
+	FIELD_NAME = 1 << 3,       /* grows; without `need`, `fit` grows with the pane too */
 	FIELD_BY_TEXT = 1 << 5,    /* sorts by its text, not by its rank */
 	FIELD_IF_ANY = 1 << 6,     /* is shown last while no row has a value; needs `fit` */
 	FIELD_SEARCH = 1 << 7,     /* the filter searches its text */
 	FIELD_NEEDS_DATA = 1 << 8, /* is hidden, not shown last, without `has_data` */
-	FIELD_APART = 1 << 9,      /* aligned right, with one more blank before the next column */
 	FIELD_PICTURE = 1 << 10,   /* only for the screen: exports leave it out */
 	FIELD_REASON = 1 << 11,    /* grows before less needed columns are shown; needs `fit` */
 	FIELD_AMOUNT = FIELD_RIGHT | FIELD_BIG_FIRST

@@ -17,26 +17,29 @@
 #include <stdint.h>
 
 #include "view/list/cell.h"
+#include "view/list/names.h"
 
 struct arena;
+struct list;
 struct query;
 struct strbuf;
 
 enum { TABLE_COLUMNS_MAX = 24, TABLE_TITLE_MAX = 256, NEED_NEVER = UINT8_MAX };
+enum { NAME_ROOM_MAX = 60 }; /* a name gets more only after all other columns */
 
 struct column {
 	const char *title;      /* "TOPIC", static; in columns of the screen, ASCII */
 	const char *name;       /* for sort and export, "topic", static */
 	bool right;             /* numbers right, names left */
-	bool is_apart;          /* aligned right, and its last column stays blank: ids follow */
 	uint16_t min, max;      /* columns of the terminal; min <= max. The layout gives min first, then grows those with `grows`, in turn */
+	uint16_t widest;        /* of the names, in a column that is always shown; else 0 */
 	uint8_t need;           /* 0: always shown; 1, 2, ...: shown only when there is room, in this order */
 	bool grows;             /* takes what is left, up to max */
-	bool is_name;           /* what does not fit is left out of the middle, so that names stay different */
-	bool is_path;           /* what does not fit is cut at the left: which one it is stands at the end */
+	bool is_name;           /* is shortened so that names stay different */
 	bool is_reason;         /* grows before less needed columns are shown */
 	bool is_picture;        /* only for the screen: exports leave it out */
 	bool big_first;         /* natural direction of sorting: largest first (numbers that one fears) */
+	const char *heading;    /* is shown in place of the title; may be NULL */
 };
 
 struct row {
@@ -50,6 +53,7 @@ struct table {
 	const struct column *cols;
 	size_t n_cols;
 	size_t n_rows;
+	size_t heading, heading_end;          /* this row stays in sight while those up to the end are */
 	int sort_col;                         /* index into cols, -1 none */
 	bool sort_desc;
 	char title[TABLE_TITLE_MAX];          /* left of the title line */
@@ -67,7 +71,14 @@ struct table {
 	/* Row of a key; n_rows when it isn't there. */
 	size_t (*find)(const struct table *tb, const char *key);
 	void *vm;
+	struct names names;                   /* without `others` */
+	struct list *list;                    /* has the other names of a column; may be NULL */
 };
+
+static inline const char *column_heading(const struct column *co)
+{
+	return co->heading ? co->heading : co->title;
+}
 
 /* Filling a row. Texts are borrowed. */
 void row_put(struct row *ro, size_t col, const char *text, enum cell_style style);
@@ -85,9 +96,13 @@ uint16_t table_count_columns(uint64_t n);
 uint16_t table_number_columns(int64_t n);
 
 /* Pure arithmetic: widths[n_cols] in terminal columns for a total `width`, 0 = not shown. One blank between
- * columns; a mark column of 2 stands before the first. Where even the columns with need 0 don't fit, those that
+ * columns, and two where a left-aligned column follows a right-aligned one; a mark column of 2 stands before the first. Where even the columns with need 0 don't fit, those that
  * grow get less than their min, and then the last ones go. */
 void table_layout(const struct table *tb, size_t width, uint16_t *widths);
+/* The blanks before a column that is shown. */
+size_t table_gap(const struct table *tb, const uint16_t *widths, size_t col);
+/* The width from which all columns are shown. */
+size_t table_wanted_columns(const struct table *tb);
 
 /* Appends `s` as one field of a tab separated file: \t, \n, \\, and \xNN for every other byte of what is no printable
  * character (control bytes, invalid UTF-8, direction controls). */
@@ -102,9 +117,7 @@ void table_tsv(const struct table *tb, struct strbuf *out);
 /* The same with commas and quotes. */
 void table_csv(const struct table *tb, struct strbuf *out);
 
-/* The text of a cell of that column as it is to be put on `width` columns: itself, or shortened in `buf`: a path to "…" (`ascii`: "$") and its end,
- * a name in its middle, where byte `keep` stays visible (utf8_shorten). */
-enum { TABLE_CUT_MAX = 1024 };
-const char *table_cut(const struct column *co, const char *text, size_t width, size_t keep, bool ascii, char buf[TABLE_CUT_MAX]);
+/* Shortens the name, or the names in a text, for `width` columns. A text may stay too long. */
+struct cell table_fit(const struct table *tb, size_t col, struct cell cell, size_t width, struct arena *ar);
 
 #endif

@@ -158,6 +158,7 @@ struct view_type {
 	/* Writes the title, the head lines, why there is no row, and a page's text. */
 	void (*describe)(struct view *view);
 	uint16_t label_columns; /* of a page */
+	const char *found_row;  /* the cursor goes to this row of a page while a filter is typed */
 
 	/* Enter opens `opens` with the row's key, or what `enter` fills in. */
 	const struct view_type *opens;
@@ -212,6 +213,7 @@ void view_set_terminal(struct view *view, int height, bool is_ascii);
 /* `ch` has all changes since the view's last update, or is NULL if they are unknown. A NULL `qu`
  * keeps the query. Returns true if the view may look different. */
 bool view_update(struct view *view, const struct changes *ch, const struct query *qu, wall_ms now);
+struct names view_names(const struct view *view);
 const struct table *view_table(const struct view *view);
 /* The lines above the table, with the cursor on `key`. Valid until the next call or update. */
 size_t view_head(const struct view *view, const char *key, struct cell lines[VIEW_HEAD_MAX]);
@@ -256,6 +258,8 @@ bool view_target_set(struct view_target *to, const struct view_type *type, const
 bool view_enter_named(const struct view *view, const char *key, struct view_target *to);
 /* An `is_outdated`: the filter has a word with a value, and brokers or sizes have changed. */
 bool view_conditions_changed(struct view *view, const struct changes *ch);
+/* The room that a name gets before optional columns, if it has `columns` in 80. */
+size_t view_name_room(const struct view *view, size_t columns);
 /* The view is wider or taller than on a terminal of 80x24, so pictures needn't displace facts. */
 bool view_is_large(const struct view *view);
 /* For a field's `has_data`: some broker has reported its log dirs. */

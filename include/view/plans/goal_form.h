@@ -19,6 +19,7 @@ enum goal_field {
 	TEXT_AMOUNT = GOAL_SETS,
 	TEXT_TOPICS,
 	TEXT_EXCEPT,
+	TEXT_AVOIDED_DIRS,
 	TEXT_REPLICAS,
 	TEXT_TOLERANCE,
 	TEXT_MAX_BYTES,
@@ -40,12 +41,14 @@ enum goal_field {
 
 /* The keys of rows. A draft's key is its path. */
 #define GOAL_ROW_JOB "goal"
+#define GOAL_ROW_ALL "all brokers" /* that the filter finds */
 #define GOAL_ROW_CONTINUE "continue"
 #define GOAL_ROW_RUN "run:" /* and its id */
 #define GOAL_ROW_RUNS "runs"
 
 /* The kinds of rows on which R offers a job first. */
 enum { FITS_BROKER = 1, FITS_DIR = 2, FITS_TOPICS = 4 };
+enum { MANY_BROKERS = 8 }; /* from so many on, / finds brokers, not goals */
 enum { GOAL_COLUMNS_MAX = 3, GOAL_JOBS = 15 };
 
 struct goal_column {
@@ -71,7 +74,7 @@ struct plan_scope {
 };
 
 struct goal_text {
-	char typed[FORM_TEXT_MAX];
+	struct strbuf typed;
 	struct err error; /* by goal_form_read, like `n_topics` */
 	size_t n_topics;  /* that a pattern matches */
 	struct err warning;
@@ -127,6 +130,9 @@ bool goal_job_has(const struct goal_job *job, enum goal_field id);
 /* goal_form.c */
 void goal_form_init(struct goal_form *gf);
 void goal_form_fini(struct goal_form *gf);
+void goal_form_type(struct goal_form *gf, enum goal_field id, const char *text);
+/* What an empty field means. The operator may type that too. */
+const char *goal_form_blank(enum goal_field id);
 void goal_form_select(struct goal_form *gf, const struct replica_name *replicas, size_t n);
 bool goal_form_has_selection(const struct goal_form *gf);
 /* Sets the values of a new form from a goal, without its selection. */

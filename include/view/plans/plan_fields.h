@@ -6,7 +6,8 @@
 #include "core/reassign/plan_check.h"
 #include "view/list/field.h"
 
-extern const struct field plan_fields[], matrix_fields[];
+extern const struct field plan_fields[]; /* for batch commands */
+extern const struct field list_fields[], matrix_fields[];
 
 /*
  * Makes `it`, which has its cluster and arena, the item of the plan's entry `at`. An item with only
@@ -14,7 +15,5 @@ extern const struct field plan_fields[], matrix_fields[];
  */
 void plan_item_load(
 	struct item *it, const struct plan *plan, const struct plan_check *ck, size_t at);
-/* "1:d1 3:d2": the brokers and log dirs of the present replicas, or of those that move. */
-const char *plan_places_text(const struct item *it, bool only_leaving);
 
 #endif

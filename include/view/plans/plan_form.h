@@ -41,8 +41,11 @@ struct plan_form {
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 
 	struct map *selected; /* a set of row keys */
-	bool shows_all, shows_list, is_typing;
+	bool shows_all, is_typing;
+	const struct view_type
+		*layout; /* plan_list or plan_matrix; NULL until the operator chooses */
 	struct matrix_cursor cursor;
+	struct broker_choice choice;
 	uint64_t version, rows_gen; /* rise with every change, and when rows must be listed again */
 	bool is_stale;              /* the cluster has changed since the last whole check */
 	bool is_checking;

@@ -24,6 +24,8 @@ bool broker_disks_are_old(const struct cluster *cl, const struct broker *br);
 /* The end of its path that tells it from the broker's other dirs, without what all of them end in: "d1" of /data/d1; "d1" of
  * /data/d1/kafka beside /data/d2/kafka, and "d1/kafka" where there is /data/d2/other as well. */
 const char *disk_dir_label(const struct disks *ds, size_t dir, struct arena *ar);
+/* Shortens a label so that it differs from the broker's other labels. `ds` may be NULL. */
+const char *disk_label_cut(const struct disks *ds, const char *label, size_t columns, bool ascii, struct arena *ar);
 /* The width of the longest label; 0 if `ds` is NULL. */
 size_t disks_label_columns(const struct disks *ds, struct arena *ar);
 /* "offline", "error", "online" */

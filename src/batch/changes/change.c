@@ -148,7 +148,7 @@ static void warn_findings(
 			groups[i].first->severity == SEVERITY_INFO)
 			continue;
 		strbuf_clear(&text);
-		finding_group_text(&groups[i], 0, &text);
+		finding_group_text(&groups[i], 0, NULL, &text);
 		batch_warn(job, "%s: %s", severity_name(groups[i].first->severity), text.s);
 	}
 	mem_free(&groups);

@@ -109,7 +109,7 @@ static int found_cmp(const void *a, const void *b)
 	}
 	if (x->br->id != y->br->id)
 		return x->br->id < y->br->id ? -1 : 1;
-	by = strcmp(x->path ? x->path : "", y->path ? y->path : "");
+	by = strverscmp(x->path ? x->path : "", y->path ? y->path : "");
 	return by != 0 || x->dr == NULL || y->dr == NULL ? by : x->dr->is_future - y->dr->is_future;
 }
 

@@ -2,6 +2,7 @@
 /* How far the connection to each server has come, as a table and as items. */
 #include <string.h>
 
+#include "base/shorten.h"
 #include "base/utf8.h"
 #include "core/settings/client_config.h"
 #include "diagnosis_parts.h"
@@ -171,7 +172,7 @@ static void put_row(struct diagnosis *dg, const char *label, const char *address
 	size_t used;
 
 	strbuf_printf(&dg->text, "%-*s ", LABEL_COLUMNS - 1, label);
-	used = utf8_shorten(&dg->text, address, width, 0, false);
+	used = shorten_name(&dg->text, address, width, NULL, false);
 	strbuf_printf(&dg->text, "%*s%s\n", (int)(width - used) + 1, "", cells);
 }
 

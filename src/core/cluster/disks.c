@@ -87,7 +87,7 @@ void disks_add_replica(struct disks *ds, int32_t partition, bool is_future, int6
 
 static int dir_cmp(const void *a, const void *b)
 {
-	return strcmp(((const struct disk_dir *)a)->path, ((const struct disk_dir *)b)->path);
+	return strverscmp(((const struct disk_dir *)a)->path, ((const struct disk_dir *)b)->path);
 }
 
 static void sort_dirs(struct disks *ds)

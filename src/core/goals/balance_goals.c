@@ -46,16 +46,18 @@ static void prepare_balance(struct goal_context *gc)
 		if (gc->goal->kind != GOAL_SPREAD_LEADERS)
 			plan_report_broker(gc->plan, node->id, SEVERITY_INFO, "broker-stays-empty",
 				"Broker %d stays empty. To use it, %s.", node->id,
-				gc->goal->kind == GOAL_ADD ? "name it too"
-							   : "plan for new brokers (--add)");
+				gc->goal->kind == GOAL_ADD
+					? "name it too"
+					: plan_term(gc->fa, "plan for new brokers (--add)",
+						  "check its box TAKES PART"));
 	}
 	for (int i = 0; i < gc->pm.n_nodes; i++)
 		n_up += gc->pm.nodes[i].is_up;
 	if (n_up < 2 && gc->goal->excluded.n > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
-			"A balance needs 2 brokers, but --exclude-brokers leaves %d. Excluded "
+			"A balance needs 2 brokers, but %s leaves %d. Excluded "
 			"brokers keep what they have. Exclude fewer brokers.",
-			n_up);
+			plan_term(gc->fa, "--exclude-brokers", "the column TAKES PART"), n_up);
 }
 
 /* ---- leaders ---- */
@@ -201,12 +203,17 @@ static void balance_topic(struct placement *view, void *ctx)
 	keep_even(view, &un->gc->pm);
 }
 
-static const char *obstacles(const struct goal *goal)
+static const char *obstacles(const struct goal_context *gc)
 {
-	if (goal->max_bytes > 0)
-		return "--max-bytes, rack spread, large partitions, full disks";
-	return goal->targets.n > 0 ? "--to, rack spread, large partitions, full disks"
-				   : "Rack spread, large partitions, full disks";
+	const char *limit = NULL;
+
+	if (gc->goal->max_bytes > 0)
+		limit = plan_term(gc->fa, "--max-bytes", "The field Copy up to");
+	else if (gc->goal->targets.n > 0)
+		limit = plan_term(gc->fa, "--to", "The column MAY RECEIVE");
+	if (!limit)
+		return "Rack spread, large partitions, full disks";
+	return arena_printf(gc->plan->ar, "%s, rack spread, large partitions, full disks", limit);
 }
 
 /* The totals come second, so it is no fault if they stay uneven. */
@@ -221,7 +228,7 @@ static void balance_topics(struct goal_context *gc)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
 			"kafops found no plan that spreads %s over the brokers within %g %% of the "
 			"mean. %s or partitions that may not move prevent a closer balance.",
-			uneven_topics(&un), gc->pm.tolerance / 10.0, obstacles(gc->goal));
+			uneven_topics(&un), gc->pm.tolerance / 10.0, obstacles(gc));
 }
 
 /* Empty partitions cost nothing to copy and may grow, so the new brokers get their share. */
@@ -241,7 +248,7 @@ static void share_empty_partitions(struct goal_context *gc)
 static void balance_totals(struct goal_context *gc)
 {
 	if (!balance_loads(&gc->pm))
-		goal_report_unbalanced(gc, "brokers", obstacles(gc->goal));
+		goal_report_unbalanced(gc, "brokers", obstacles(gc));
 	if (!gc->pm.counts_replicas && gc->goal->brokers.n + gc->goal->targets.n > 0)
 		share_empty_partitions(gc);
 }

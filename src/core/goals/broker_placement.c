@@ -143,8 +143,9 @@ static void read_sizes(struct goal_context *gc)
 	}
 	if (pm->counts_replicas && gc->goal->max_bytes > 0)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "sizes-unknown",
-			"Can't keep to --max-bytes, because some brokers haven't reported their "
-			"sizes. Check that kafops can reach all brokers, or leave out the limit.");
+			"Can't keep to %s, because some brokers haven't reported their "
+			"sizes. Check that kafops can reach all brokers, or leave out the limit.",
+			plan_term(gc->fa, "--max-bytes", "the field Copy up to"));
 	pm->counts_replicas |= total == 0;
 	pm->mean_bytes = larger(pm->mean_bytes / larger((int64_t)pm->n_parts, 1), MEAN_BYTES_MIN);
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
@@ -222,8 +223,9 @@ static bool report_too_few_brokers(struct goal_context *gc, const struct plan_en
 		return false;
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"The partition needs %d brokers, and the drain leaves %d. Add a broker, or keep "
-		"fewer replicas: write --replication-factor %d after the drained brokers.",
-		entry->n_replicas, n_left, n_left)
+		"fewer replicas: %s %d %s.",
+		entry->n_replicas, n_left, plan_term(gc->fa, "write --replication-factor", "type"),
+		n_left, plan_term(gc->fa, "after the drained brokers", "in the field Replicas"))
 		->brief = "no broker left";
 	return true;
 }
@@ -270,9 +272,11 @@ static void report_unplaced(
 		gc->earlier.goal.n > 0) {
 		plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 			"Can't place %s: every broker that the plan may use already has a replica "
-			"or can't receive one. Allow more brokers (--to, --exclude-brokers), then "
+			"or can't receive one. Allow more brokers (%s), then "
 			"plan again.",
-			what)
+			what,
+			plan_term(gc->fa, "--to, --exclude-brokers",
+				gc->goal->kind == GOAL_TO ? "TARGET" : "MAY RECEIVE"))
 			->brief = "no broker left";
 		return;
 	}

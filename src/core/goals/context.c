@@ -95,6 +95,8 @@ int goal_default_dir(const struct disks *ds)
 
 bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char *path)
 {
+	if (goal_excludes_dir(gc->goal, broker, path))
+		return true;
 	for (size_t i = 0; i < gc->earlier.goal.n; i++) {
 		const struct goal *goal = &gc->earlier.goal.v[i];
 
@@ -155,11 +157,15 @@ void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry
 			->brief = "log dir error";
 		return;
 	}
+	const char *advice = ". Free disk space or add capacity";
+
+	if (gc->goal->n_excluded_dirs > 0)
+		advice = ", or is excluded. Exclude fewer log dirs or free disk space";
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s (%s): every log dir that could take it would be more than %d %% "
-		"full. Free disk space or add capacity, then plan again.",
+		"full%s, then plan again.",
 		what, is_sized ? UNITS_BYTES(re->part->bytes) : "size unknown",
-		plan_fill_percent(gc->fa))
+		plan_fill_percent(gc->fa), advice)
 		->brief = "no room";
 }
 

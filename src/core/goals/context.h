@@ -42,7 +42,8 @@ struct plan_entry goal_origin(const struct goal_context *gc, const struct topic 
 void goal_each_pending_log(const struct goal_context *gc, pending_log_fn *fn, void *ctx);
 /* The index of the log dir that Kafka takes for "any". */
 int goal_default_dir(const struct disks *ds);
-/* An earlier goal moves replicas or leaders off the broker, or with a `path` out of its log dir. */
+/* An earlier goal moves replicas or leaders off the broker, or with a `path` out of its log dir.
+ * Also true for an excluded log dir. */
 bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char *path);
 /* For a partition that the goal would change. Warns once per topic. */
 bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp);

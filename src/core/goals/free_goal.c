@@ -219,8 +219,9 @@ void goal_free(struct goal_context *gc)
 	if (dir->error || disks_size(br->disks) > PLACEMENT_BYTES_MAX / 2) {
 		plan_report_broker(gc->plan, br->id, SEVERITY_ERROR, "dirs-unknown",
 			"Log dir %s of broker %d is offline or reports no valid sizes. To replace "
-			"the replicas of an offline log dir, use --replace-lost.",
-			dir->path, br->id);
+			"the replicas of an offline log dir, use %s.",
+			dir->path, br->id,
+			plan_term(gc->fa, "--replace-lost", "the goal Replace lost replicas"));
 		return;
 	}
 	gc->pm.nodes[fr.node].disks[dir - br->disks->dirs] =

@@ -51,6 +51,27 @@ static void check_brokers(struct goal_context *gc, const struct ids *ids)
 				ids->v[i]);
 }
 
+static const char *except_term(const struct goal_context *gc)
+{
+	return plan_term(gc->fa, "--exclude-topic", "Except");
+}
+
+static void check_excluded_dirs(struct goal_context *gc)
+{
+	for (size_t i = 0; i < gc->goal->n_excluded_dirs; i++) {
+		struct goal_dir dir = gc->goal->excluded_dirs[i];
+		const struct broker *br = cluster_broker_find(gc->cl, dir.broker);
+
+		if (!br)
+			plan_report_broker(gc->plan, dir.broker, SEVERITY_ERROR, "unknown-broker",
+				"Can't exclude %s: there is no broker %d.", dir.path, dir.broker);
+		else if (br->disks && !disks_dir(br->disks, dir.path))
+			plan_report_broker(gc->plan, dir.broker, SEVERITY_ERROR, "unknown-dir",
+				"Can't exclude %s: broker %d has no such log dir.", dir.path,
+				dir.broker);
+	}
+}
+
 static void check_topics(struct goal_context *gc)
 {
 	const struct strset *names = gc->goal->topics;
@@ -85,6 +106,7 @@ static void check_goal(struct goal_context *gc)
 	check_brokers(gc, &gc->goal->replacements);
 	check_brokers(gc, &gc->goal->targets);
 	check_brokers(gc, &gc->goal->excluded);
+	check_excluded_dirs(gc);
 	check_topics(gc);
 	if (gc->goal->kind == GOAL_TO && !gc->is_by_topic)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "nothing-selected",
@@ -139,7 +161,7 @@ static void check_excluded_items(struct goal_context *gc, const struct pattern *
 		names[i] = gc->cl->topics[i]->name;
 	if (pattern_find_unmatched(pattern, names, gc->cl->n_topics, &item))
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "nothing-excluded",
-			"--exclude-topic %s matches no topic. Check its spelling.", item.s);
+			"%s %s matches no topic. Check its spelling.", except_term(gc), item.s);
 	mem_free(&names);
 }
 
@@ -156,17 +178,17 @@ static size_t exclude_topics(struct goal_context *gc, const char **names, size_t
 			names[n_kept++] = names[i];
 	if (err.code)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "bad-pattern",
-			"Can't use --exclude-topic: %s. Write a simpler pattern.", err.text);
+			"Can't use %s: %s. Write a simpler pattern.", except_term(gc), err.text);
 	else if (n_kept == n)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "nothing-excluded",
-			"--exclude-topic %s matches no %stopic. The pattern is a regular "
+			"%s %s matches no %stopic. The pattern is a regular "
 			"expression for the whole name, such as logs.*",
-			typed, gc->is_by_topic ? "selected " : "");
+			except_term(gc), STR_QUOTE(typed, 80), gc->is_by_topic ? "selected " : "");
 	else if (n_kept == 0)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "nothing-selected",
-			"--exclude-topic %s matches every %stopic, so nothing may move. Change the "
+			"%s %s matches every %stopic, so nothing may move. Change the "
 			"pattern.",
-			typed, gc->is_by_topic ? "selected " : "");
+			except_term(gc), STR_QUOTE(typed, 80), gc->is_by_topic ? "selected " : "");
 	else
 		check_excluded_items(gc, pattern);
 	pattern_free(&pattern);

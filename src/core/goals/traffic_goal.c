@@ -26,14 +26,13 @@ static bool has_sample(struct goal_context *gc, dur_ms measured)
 			br->id);
 	else if (br)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "sample-too-short",
-			"A sample under %s is too short to trust. Measure for 30s or more "
-			"(--sample).",
-			UNITS_DUR(SAMPLE_LEAST_MS));
+			"A sample under %s is too short to trust. Measure for 30s or more%s.",
+			UNITS_DUR(SAMPLE_LEAST_MS), plan_term(gc->fa, " (--sample)", ""));
 	else if (measured < TRUSTED_MS)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "sample-short",
 			"A sample of %s misses producers that write in bursts. Measure for 30s or "
-			"more (--sample).",
-			UNITS_DUR(measured + 500));
+			"more%s.",
+			UNITS_DUR(measured + 500), plan_term(gc->fa, " (--sample)", ""));
 	return !br;
 }
 

@@ -11,10 +11,12 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/strset.h"
 #include "pattern_read.h"
 
 enum {
@@ -31,6 +33,7 @@ enum {
 
 struct pattern {
 	char *typed, *prepared;
+	struct strset names; /* of a list that is too long to compile; `code` is then NULL */
 	pcre2_code *code;
 	pcre2_match_data *match_data;
 	pcre2_match_context *limits;
@@ -120,6 +123,28 @@ static void make_ready(struct pattern *pn)
 	pcre2_jit_stack_assign(pn->limits, NULL, pn->jit_stack);
 }
 
+/* NULL if the text has more than names and commas. A dot is then only a dot. */
+static struct pattern *new_list(const char *typed)
+{
+	for (const char *s = typed; *s; s++)
+		if (!ascii_is_alnum_or(*s, "._-, "))
+			return NULL;
+	struct pattern *pn = mem_zalloc(sizeof(*pn));
+
+	pn->typed = mem_strdup(typed);
+	pn->prepared = prepare(typed);
+	char *copy = mem_strdup(pn->prepared);
+	const char **names = NULL;
+	size_t n = 0, cap = 0;
+
+	for (char *rest = copy; rest;)
+		*array_push(names, n, cap) = strsep(&rest, "|");
+	strset_fill(&pn->names, names, n);
+	mem_free(&names);
+	mem_free(&copy);
+	return pn;
+}
+
 struct pattern *pattern_new(const char *typed, struct err *err)
 {
 	struct err why = { 0 };
@@ -127,9 +152,11 @@ struct pattern *pattern_new(const char *typed, struct err *err)
 	struct pattern *pn;
 
 	if (strlen(typed) > PATTERN_MAX_BYTES) {
-		err_set(err, ERR_LIMIT, "a pattern of %zu bytes, the limit is %d", strlen(typed),
-			PATTERN_MAX_BYTES);
-		return NULL;
+		pn = new_list(typed);
+		if (!pn)
+			err_set(err, ERR_LIMIT, "a pattern of %zu bytes, the limit is %d. Only a list of names may be longer", strlen(typed),
+				PATTERN_MAX_BYTES);
+		return pn;
 	}
 	pn = mem_zalloc(sizeof(*pn));
 	pn->typed = mem_strdup(typed);
@@ -184,6 +211,7 @@ void pattern_free(struct pattern **pp)
 	pcre2_match_context_free(pn->limits);
 	pcre2_match_data_free(pn->match_data);
 	pcre2_code_free(pn->code);
+	strset_fini(&pn->names);
 	mem_free(&pn->typed);
 	mem_free(&pn->prepared);
 	mem_free(pp);
@@ -197,6 +225,9 @@ const char *pattern_prepared(const struct pattern *pn)
 enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err *err)
 {
 	PCRE2_UCHAR why[128];
+
+	if (!pn->code)
+		return strset_has(&pn->names, name) ? PATTERN_YES : PATTERN_NO;
 	int rc = pcre2_match(pn->code, (PCRE2_SPTR)name, strlen(name), 0, 0, pn->match_data, pn->limits);
 
 	if (rc >= 0)
@@ -247,9 +278,16 @@ bool pattern_matches(struct pattern *pn, const char *name)
 	return pn && pattern_test(pn, name, NULL) == PATTERN_YES;
 }
 
-static bool matches_none(const char *item, size_t len, const char *const *names, size_t n)
+static bool matches_none(const struct pattern *list, const char *item, size_t len, const char *const *names, size_t n)
 {
 	char *text = mem_strndup(item, len);
+	size_t at = lower_bound(i, n, strcmp(names[i], text) < 0);
+	bool is_name = at < n && str_same(names[at], text);
+
+	if (is_name || !list->code) {
+		mem_free(&text);
+		return !is_name;
+	}
 	struct err err = { 0 };
 	struct pattern *pn = pattern_new(text, &err);
 	bool is_unmatched = pn != NULL;
@@ -269,7 +307,7 @@ bool pattern_find_unmatched(
 	for (const char *item = pn->prepared; *item; item += strspn(item, "|")) {
 		size_t len = strcspn(item, "|");
 
-		if (matches_none(item, len, names, n)) {
+		if (matches_none(pn, item, len, names, n)) {
 			strbuf_putn(out, item, len);
 			return true;
 		}

@@ -2,6 +2,8 @@
 /* Adds, removes and changes the replica of one broker in some rows. */
 #include "core/reassign/plan_cell.h"
 
+#include <string.h>
+
 #include "base/mem.h"
 #include "core/reassign/forecast.h"
 
@@ -30,6 +32,73 @@ struct plan_cell plan_cell_at(const struct plan_editor *ed, struct plan_key key,
 	return plan_cell_of(ed->cl, key.topic,
 		cluster_partition_find(ed->cl, key.topic, key.partition),
 		plan_find(ed->plan, key.topic, key.partition), broker);
+}
+
+size_t plan_place_of(const int32_t *ids, size_t n, int32_t broker)
+{
+	size_t at = 0;
+
+	while (at < n && ids[at] != broker)
+		at++;
+	return at;
+}
+
+/* ---- slots ---- */
+
+size_t plan_slots_find(struct plan_slots slots, int32_t broker)
+{
+	size_t at = 0;
+
+	while (at < slots.n && slots.v[at].from != broker && slots.v[at].to != broker)
+		at++;
+	return at;
+}
+
+int32_t plan_slot_broker(struct plan_slot slot)
+{
+	return slot.to != BROKER_NONE ? slot.to : slot.from;
+}
+
+static bool is_unpaired(struct plan_slots slots, size_t at)
+{
+	return at < slots.n && slots.v[at].from == BROKER_NONE;
+}
+
+/* A new replica replaces the one that had its place, or else any one that is removed. */
+struct plan_slots plan_slots_of(
+	const struct partition *pt, const struct plan_entry *entry, struct arena *ar)
+{
+	int32_t present[REPLICAS_MAX];
+	size_t n_present = pt ? partition_target(pt, present) : 0;
+	const int32_t *planned = entry ? entry->replicas : present;
+	struct plan_slots slots = { .n = entry ? entry->n_replicas : n_present };
+
+	slots.v = arena_alloc(ar, (slots.n + n_present + 1) * sizeof(*slots.v));
+	for (size_t i = 0; i < slots.n; i++) {
+		bool stays = n_present > 0 && ids_has(present, n_present, planned[i]);
+
+		slots.v[i] = (struct plan_slot){ .from = stays ? planned[i] : BROKER_NONE,
+			.to = planned[i] };
+	}
+	for (size_t i = 0; i < n_present; i++)
+		if (is_unpaired(slots, i) && plan_slots_find(slots, present[i]) == slots.n)
+			slots.v[i].from = present[i];
+	for (size_t i = 0, at = 0; i < n_present; i++) {
+		if (plan_slots_find(slots, present[i]) < slots.n)
+			continue;
+		while (at < slots.n && !is_unpaired(slots, at))
+			at++;
+		if (at == slots.n)
+			slots.v[slots.n++].to = BROKER_NONE;
+		slots.v[at].from = present[i];
+	}
+	return slots;
+}
+
+struct plan_slots plan_slots_at(const struct plan_editor *ed, struct plan_key key, struct arena *ar)
+{
+	return plan_slots_of(cluster_partition_find(ed->cl, key.topic, key.partition),
+		plan_find(ed->plan, key.topic, key.partition), ar);
 }
 
 /* ---- log dirs ---- */
@@ -85,6 +154,7 @@ static const char *choose_dir(
 		return NULL;
 	for (struct forecast_dir *dir = target->dirs; dir < target->dirs + target->n_dirs; dir++)
 		if (is_usable(disks_dir(plan_disks_of(ed->cl, target->id), dir->path)) &&
+			!plan_goal_excludes_dir(&ed->plan->goal, target->id, dir->path) &&
 			(!best || is_roomier(dir, best)))
 			best = dir;
 	if (!best)
@@ -97,15 +167,6 @@ static const char *choose_dir(
 }
 
 /* ---- edits ---- */
-
-static size_t index_of(const int32_t *ids, size_t n, int32_t broker)
-{
-	size_t at = 0;
-
-	while (at < n && ids[at] != broker)
-		at++;
-	return at;
-}
 
 /* Stages the entry with the broker at `place`. With SIZE_MAX, the broker is left out. */
 static void stage(struct plan_editor *ed, struct plan_entry entry, int32_t broker, size_t place,
@@ -142,7 +203,7 @@ static bool has_stand_in(const struct plan_entry *entry)
 
 static size_t place_for(const struct plan_entry *entry, int32_t broker)
 {
-	size_t place = index_of(entry->from, entry->n_from, broker);
+	size_t place = plan_place_of(entry->from, entry->n_from, broker);
 
 	if (place == entry->n_from && entry->n_replicas < entry->n_from) {
 		place = 0;
@@ -154,14 +215,20 @@ static size_t place_for(const struct plan_entry *entry, int32_t broker)
 	return place < entry->n_from && place < entry->n_replicas ? place : entry->n_replicas;
 }
 
-void plan_cells_add(struct plan_editor *ed, struct plan_keys rows, int32_t broker)
+static struct forecast_broker target_of(const struct plan_editor *ed, int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(ed->cl, broker);
-	struct forecast_broker target = { .id = broker };
+
+	if (!br)
+		return (struct forecast_broker){ .id = broker };
+	return forecast_of_broker(ed->check, br, ed->ar);
+}
+
+void plan_cells_add(struct plan_editor *ed, struct plan_keys rows, int32_t broker)
+{
+	struct forecast_broker target = target_of(ed, broker);
 	struct plan_entry entry;
 
-	if (br)
-		target = forecast_of_broker(ed->check, br, ed->ar);
 	for (size_t i = 0; i < rows.n; i++) {
 		struct plan_cell cell = plan_cell_at(ed, rows.v[i], broker);
 
@@ -178,6 +245,26 @@ static bool find_with(
 	struct plan_editor *ed, struct plan_key key, int32_t broker, struct plan_entry *out)
 {
 	return plan_edit_entry(ed, key, ed->ar, out) && plan_entry_has(out, broker);
+}
+
+void plan_cells_replace(struct plan_editor *ed, struct plan_keys rows, int32_t old, int32_t broker)
+{
+	struct forecast_broker target = target_of(ed, broker);
+	struct plan_entry entry;
+
+	for (size_t i = 0; i < rows.n; i++) {
+		struct plan_cell cell = plan_cell_at(ed, rows.v[i], broker);
+
+		if (cell.is_planned || !find_with(ed, rows.v[i], old, &entry))
+			continue;
+		size_t place = plan_place_of(entry.replicas, entry.n_replicas, old);
+		int32_t *ids = arena_alloc(ed->ar, entry.n_replicas * sizeof(*ids));
+
+		entry.replicas = memcpy(ids, entry.replicas, entry.n_replicas * sizeof(*ids));
+		ids[place] = broker;
+		stage(ed, entry, broker, place,
+			cell.is_present ? NULL : choose_dir(ed, rows.v[i], &target));
+	}
 }
 
 static bool has_other(const struct plan_entry *entry, int32_t broker)
@@ -222,7 +309,8 @@ void plan_cells_set_dir(
 		bool stays = str_same(dir, plan_cell_at(ed, rows.v[i], broker).dir_now);
 
 		if (find_with(ed, rows.v[i], broker, &entry))
-			stage(ed, entry, broker, index_of(entry.replicas, entry.n_replicas, broker),
+			stage(ed, entry, broker,
+				plan_place_of(entry.replicas, entry.n_replicas, broker),
 				stays ? NULL : dir);
 	}
 }

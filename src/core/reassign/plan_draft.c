@@ -12,7 +12,7 @@
 #include "core/reassign/plan_json.h"
 
 #define MAGIC "kafops-draft "
-enum { FORMAT = 5 };
+enum { FORMAT = 6 };
 
 struct draft_reader {
 	const char *at, *end; /* *end is NUL */

@@ -28,26 +28,28 @@ enum {
 	TOPICS = 1 << LIMIT_EXCLUDE_TOPIC,
 	BY = 1 << LIMIT_BY,
 	FACTOR = 1 << LIMIT_FACTOR,
+	DIRS = 1 << LIMIT_EXCLUDE_DIRS,
 };
 
 static const struct {
 	const char *name;
 	unsigned limits;
 } kinds[GOAL_KINDS] = {
-	[GOAL_DRAIN] = { "drain", TO | BROKERS | TOPICS | FACTOR },
-	[GOAL_REPLACE] = { "replace", TO | BROKERS | TOPICS },
-	[GOAL_ADD] = { "add", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS | BY },
-	[GOAL_FACTOR] = { "replication-factor", TO | BROKERS | TOPICS },
-	[GOAL_FIX_RACKS] = { "fix-racks", TO | BROKERS | TOPICS },
+	[GOAL_DRAIN] = { "drain", TO | BROKERS | TOPICS | FACTOR | DIRS },
+	[GOAL_REPLACE] = { "replace", TO | BROKERS | TOPICS | DIRS },
+	[GOAL_ADD] = { "add", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS | BY | DIRS },
+	[GOAL_FACTOR] = { "replication-factor", TO | BROKERS | TOPICS | DIRS },
+	[GOAL_FIX_RACKS] = { "fix-racks", TO | BROKERS | TOPICS | DIRS },
 	[GOAL_SPREAD_LEADERS] = { "spread-leaders", BROKERS | TOLERANCE | TOPICS },
-	[GOAL_DRAIN_DIR] = { "drain-dir", TOPICS },
-	[GOAL_BALANCE_DIRS] = { "balance-dirs", TOLERANCE | TOPICS },
+	[GOAL_DRAIN_DIR] = { "drain-dir", TOPICS | DIRS },
+	[GOAL_BALANCE_DIRS] = { "balance-dirs", TOLERANCE | TOPICS | DIRS },
 	[GOAL_KAFKA_LAYOUT] = { "broker-list", TOPICS },
-	[GOAL_REBALANCE] = { "rebalance", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS | BY },
-	[GOAL_TO] = { "to", BROKERS | TOPICS },
+	[GOAL_REBALANCE] = { "rebalance",
+		TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS | BY | DIRS },
+	[GOAL_TO] = { "to", BROKERS | TOPICS | DIRS },
 	[GOAL_DEMOTE] = { "demote", BROKERS | TOPICS },
-	[GOAL_REPLACE_LOST] = { "replace-lost", TO | BROKERS | TOPICS },
-	[GOAL_FREE] = { "free", TO | BROKERS | TOPICS },
+	[GOAL_REPLACE_LOST] = { "replace-lost", TO | BROKERS | TOPICS | DIRS },
+	[GOAL_FREE] = { "free", TO | BROKERS | TOPICS | DIRS },
 };
 
 static const struct {
@@ -62,6 +64,8 @@ static const struct {
 	[LIMIT_EXCLUDE_TOPIC] = { "exclude-topic", "every goal" },
 	[LIMIT_BY] = { "by", "--rebalance and --add" },
 	[LIMIT_FACTOR] = { "replication-factor", "--drain, or a goal of its own" },
+	[LIMIT_EXCLUDE_DIRS] = { "exclude-log-dirs",
+		"goals that choose log dirs, such as --drain" },
 };
 
 const char *goal_name(enum goal_kind kind)
@@ -123,6 +127,30 @@ bool goal_names(const struct goal *goal, int32_t broker)
 bool goal_excludes(const struct goal *goal, int32_t broker)
 {
 	return ids_has(goal->excluded.v, goal->excluded.n, broker);
+}
+
+bool goal_excludes_dir(const struct goal *goal, int32_t broker, const char *path)
+{
+	for (size_t i = 0; i < goal->n_excluded_dirs; i++)
+		if (goal->excluded_dirs[i].broker == broker &&
+			str_same(goal->excluded_dirs[i].path, path))
+			return true;
+	return false;
+}
+
+bool plan_goal_excludes_dir(const struct plan_goal *all, int32_t broker, const char *path)
+{
+	for (size_t i = 0; i < all->n; i++)
+		if (goal_excludes_dir(&all->v[i], broker, path))
+			return true;
+	return false;
+}
+
+void goal_put_excluded_dirs(struct strbuf *out, const struct goal *goal)
+{
+	for (size_t i = 0; i < goal->n_excluded_dirs; i++)
+		strbuf_printf(out, "%s%d:%s", i > 0 ? "," : "", goal->excluded_dirs[i].broker,
+			goal->excluded_dirs[i].path);
 }
 
 bool goal_names_target(const struct goal *goal, int32_t broker)
@@ -268,6 +296,23 @@ static const char *read_argument(struct goal *goal, const char *s)
 	}
 }
 
+/* Kafka's log.dirs has commas too, so no path has one. */
+static bool read_excluded_dirs(struct goal *goal, const char *s)
+{
+	goal->excluded_dirs =
+		arena_alloc(goal->ar, (strlen(s) / 2 + 1) * sizeof(*goal->excluded_dirs));
+	goal->n_excluded_dirs = 0;
+	for (char *rest = arena_strdup(goal->ar, s); rest;) {
+		struct goal one = { .ar = goal->ar };
+
+		if (!read_dir(&one, strsep(&rest, ",")))
+			return false;
+		goal->excluded_dirs[goal->n_excluded_dirs++] =
+			(struct goal_dir){ .broker = one.brokers.v[0], .path = one.dir };
+	}
+	return true;
+}
+
 /* Like read_argument. */
 static const char *read_limit(struct goal *goal, enum goal_limit limit, const char *s)
 {
@@ -276,6 +321,10 @@ static const char *read_limit(struct goal *goal, enum goal_limit limit, const ch
 		return read_list(s, &goal->targets, NULL, goal->ar) ? NULL : broker_list;
 	case LIMIT_EXCLUDE_BROKERS:
 		return read_list(s, &goal->excluded, NULL, goal->ar) ? NULL : broker_list;
+	case LIMIT_EXCLUDE_DIRS:
+		if (!read_excluded_dirs(goal, s))
+			return "broker ids with absolute paths, such as 3:/data/d2,4:/data/d1";
+		return NULL;
 	case LIMIT_TOLERANCE:
 		if (!read_tenths(s, &goal->tolerance))
 			return "a percentage from 0 to 100, such as 10 or 2.5";
@@ -551,6 +600,9 @@ static void put_argument(struct strbuf *out, const struct goal *goal, struct are
 	if (goal->excluded.n > 0)
 		strbuf_printf(out, " --exclude-brokers %s",
 			ids_text(goal->excluded.v, goal->excluded.n, ar));
+	if (goal->n_excluded_dirs > 0)
+		strbuf_put(out, " --exclude-log-dirs ");
+	goal_put_excluded_dirs(out, goal);
 	if (kinds[goal->kind].limits & TOLERANCE && goal->tolerance != GOAL_TOLERANCE)
 		strbuf_printf(out, " --tolerance %g", goal->tolerance / 10.0);
 	if (goal->max_bytes > 0) {

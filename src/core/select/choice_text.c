@@ -38,12 +38,12 @@ void choice_put_text(const struct choice *ch, const struct cluster *cl, const ch
 
 /* ---- read ------------------------------------------------------------------------------ */
 
-struct names {
+struct chosen_names {
 	struct map *seen;    /* of the names; the values mean nothing */
 	char cluster_id[64];
 };
 
-static void take_comment(struct names *nm, const char *line, size_t n)
+static void take_comment(struct chosen_names *nm, const char *line, size_t n)
 {
 	size_t head = sizeof(cluster_words) - 1;
 
@@ -53,7 +53,7 @@ static void take_comment(struct names *nm, const char *line, size_t n)
 		nm->cluster_id[0] = '\0';
 }
 
-static bool take_line(struct names *nm, const char *line, size_t n, size_t number, struct err *err)
+static bool take_line(struct chosen_names *nm, const char *line, size_t n, size_t number, struct err *err)
 {
 	char name[TOPIC_NAME_MAX + 1];
 	const char *begin = line;
@@ -81,7 +81,7 @@ static bool take_line(struct names *nm, const char *line, size_t n, size_t numbe
 	return true;
 }
 
-static bool take_lines(struct names *nm, const char *text, size_t n, struct err *err)
+static bool take_lines(struct chosen_names *nm, const char *text, size_t n, struct err *err)
 {
 	size_t number = 1;
 
@@ -96,7 +96,7 @@ static bool take_lines(struct names *nm, const char *text, size_t n, struct err 
 	return true;
 }
 
-static void mark_names(struct choice *ch, const struct cluster *cl, const struct policy *po, const struct names *nm, struct choice_loaded *out)
+static void mark_names(struct choice *ch, const struct cluster *cl, const struct policy *po, const struct chosen_names *nm, struct choice_loaded *out)
 {
 	struct map_iter it = map_iter(nm->seen);
 	const char *name;
@@ -120,7 +120,7 @@ static void mark_names(struct choice *ch, const struct cluster *cl, const struct
 bool choice_take_text(struct choice *ch, const struct cluster *cl, const struct policy *po, const char *text, size_t n,
 	struct choice_loaded *out, struct err *err)
 {
-	struct names nm = { .seen = map_new() };
+	struct chosen_names nm = { .seen = map_new() };
 	struct secret plain;
 	bool is_ok = n <= CHOICE_FILE_MAX_BYTES ||
 		     err_set(err, ERR_LIMIT, "the file has more than %d bytes, too many for a list of topics", CHOICE_FILE_MAX_BYTES);

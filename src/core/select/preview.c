@@ -402,7 +402,7 @@ void previewer_look(struct previewer *pv, const char *typed, bool (*is_late)(voi
 
 	if (pv->v == NULL)
 		load(pv);
-	*out = (struct preview){ .takes.is_whole = true, .n_topics = pv->n, .cluster_partitions = pv->cl->n_partitions };
+	*out = (struct preview){ .cl = pv->cl, .takes.is_whole = true, .n_topics = pv->n, .cluster_partitions = pv->cl->n_partitions };
 	pv->n_hits = 0;
 	pv->is_whole = false;
 	out->is_empty = typed[strspn(typed, " ")] == '\0';

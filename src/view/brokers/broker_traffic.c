@@ -7,7 +7,7 @@
 #include "view/list/advice.h"
 
 enum { HOT_FROM = 100 * 1024 /* bytes per second; less troubles no broker */ };
-enum { NAME_LEAST = 10, NAME_MOST = 32, BAR_COLUMNS = 8, FIGURES_COLUMNS = 50 };
+enum { NAME_LEAST = 10, NAME_MOST = 60, BAR_COLUMNS = 8, FIGURES_COLUMNS = 50 };
 static const double hot_ratio = 1.5;
 
 /* The mean of the other brokers whose rates are known. */
@@ -153,7 +153,7 @@ struct cell topic_rate_cell(
 	if (!has_bar)
 		room += BAR_COLUMNS + 3;
 	columns = MIN(columns, (size_t)MIN(MAX(room, NAME_LEAST), NAME_MOST));
-	size_t used = utf8_shorten(&name, topic, columns, 0, view->is_ascii);
+	size_t used = names_put(view_names(view), &name, topic, columns);
 
 	cell_printf(&cell, ar, CELL_NORMAL, "  %s%*s", name.s, (int)(columns - used + has_bar), "");
 	if (has_bar)

@@ -288,7 +288,7 @@ static struct value get_why(const struct item *it)
 
 static const struct field fields[] = {
 	{ field_broker_id, "BROKER", "broker", FIELD_RIGHT, .min = 6, .fit = 11, .json = "broker" },
-	{ get_path, "DIR", "dir", FIELD_PATH | FIELD_BY_TEXT, .min = 8, .fit = 24, .max = 200,
+	{ get_path, "DIR", "dir", FIELD_NAME | FIELD_BY_TEXT, .min = 8, .fit = 24, .max = 200,
 		.json = "log_dir" },
 	{ get_state, "STATE", "state", .min = 8, .json = "state" },
 	{ get_used, "USED", "used", FIELD_BIG_FIRST | FIELD_NEEDS_DATA, .min = 17, .need = 2,

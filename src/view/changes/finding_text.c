@@ -5,8 +5,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/units.h"
-#include "base/utf8.h"
 #include "core/change/command.h"
+#include "view/list/names.h"
 #include "journal_wording.h"
 
 /* What two findings have in common that stand together. */
@@ -62,22 +62,20 @@ struct finding_group *finding_groups(const struct finding *v, size_t n, size_t *
 enum { NAME_COLUMNS = 60 };
 
 /* One name is shown whole; of several, each is short enough to see the others. */
-static void put_names(const struct finding_group *fg, struct strbuf *out)
+static void put_names(const struct finding_group *fg, const struct cluster *cl, struct strbuf *out)
 {
 	for (size_t i = 0; i < fg->n_names; i++) {
-		const char *name = fg->names[i], *before = i > 0 ? fg->names[i - 1] : NULL, *after = i + 1 < fg->n_names ? fg->names[i + 1] : NULL;
-
 		strbuf_put(out, i == 0 ? "" : fg->n == fg->n_names && i + 1 == fg->n ? " and " : ", ");
-		if (fg->n == 1)
-			strbuf_put(out, name);
+		if (fg->n == 1 || !cl || !cluster_topic_find(cl, fg->names[i]))
+			strbuf_put(out, fg->names[i]);
 		else
-			(void)utf8_shorten(out, name, NAME_COLUMNS, utf8_difference(name, before, after), false);
+			names_put((struct names){ .cl = cl }, out, fg->names[i], NAME_COLUMNS);
 	}
 	if (fg->n > fg->n_names)
 		strbuf_printf(out, " and %s more", UNITS_COUNT((int64_t)(fg->n - fg->n_names)));
 }
 
-void finding_group_text(const struct finding_group *fg, size_t n_topics, struct strbuf *out)
+void finding_group_text(const struct finding_group *fg, size_t n_topics, const struct cluster *cl, struct strbuf *out)
 {
 	const struct finding *fi = fg->first;
 	bool is_named = fg->n_names > 0 && fg->n != n_topics;
@@ -86,14 +84,14 @@ void finding_group_text(const struct finding_group *fg, size_t n_topics, struct 
 		strbuf_printf(out, "%s The deletion will wait for the %s replicas there", fi->cause, UNITS_COUNT((int64_t)fg->n_replicas));
 		if (is_named) {
 			strbuf_put(out, " (");
-			put_names(fg, out);
+			put_names(fg, cl, out);
 			strbuf_putc(out, ')');
 		}
 		strbuf_putc(out, '.');
 		return;
 	}
 	if (is_named) {
-		put_names(fg, out);
+		put_names(fg, cl, out);
 		strbuf_put(out, ": ");
 	}
 	strbuf_put(out, fg->n > 1 && fi->text_of_many != NULL ? fi->text_of_many : or_unknown(fi->text));

@@ -138,14 +138,14 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 		record_ops(re)->effect == EFFECT_DELETES ? "accepted" : record_ops(re)->done);
 }
 
-static void put_what(struct strbuf *out, const struct journal_row *row)
+static void put_what(struct strbuf *out, const struct journal_row *row, const struct cluster *cl)
 {
 	const struct record *re = row->change;
 	bool has_reason = re->phase != RECORD_INTENT && re->text;
 
 	if (has_reason)
 		strbuf_printf(out, "%s%s", re->text, record_separator(re));
-	journal_put_effect(out, re, NAME_COLUMNS);
+	journal_put_effect(out, re, (struct names){ .cl = cl }, NAME_COLUMNS);
 	if (!has_reason && row->why)
 		strbuf_printf(out, "; %s", row->why);
 }
@@ -165,7 +165,7 @@ static void set_texts(struct view *view, struct journal_row *row)
 	put_outcome(&sb, view, row);
 	row->texts[TEXT_OUTCOME] = arena_strdup(ar, sb.s);
 	strbuf_clear(&sb);
-	put_what(&sb, row);
+	put_what(&sb, row, view->cl);
 	row->texts[TEXT_WHAT] = strbuf_to_arena(&sb, ar);
 }
 

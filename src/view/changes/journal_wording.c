@@ -4,8 +4,9 @@
 
 #include <string.h>
 
+#include "base/mem.h"
 #include "base/str.h"
-#include "base/utf8.h"
+#include "base/strset.h"
 #include "core/change/record.h"
 
 bool journal_text_has_state(const char *text, const char *state)
@@ -13,23 +14,33 @@ bool journal_text_has_state(const char *text, const char *state)
 	return str_starts(text, state);
 }
 
-void journal_put_effect(struct strbuf *out, const struct record *re, size_t columns)
+void journal_put_effect(
+	struct strbuf *out, const struct record *re, struct names names, size_t columns)
 {
 	const char *rest = re->effect ? re->effect : "";
+	const char **topics = mem_array(re->n_items + 1, sizeof(*topics));
+	struct strset named = { 0 };
+	size_t n = 0;
 
 	for (size_t i = 0; i < re->n_items; i++) {
-		const char *name = re->items[i].topic, *at;
-
-		if (strlen(name) <= columns)
+		if (strlen(re->items[i].topic) <= columns)
 			continue;
-		if (!(at = strstr(rest, name)))
+		if (!strstr(rest, re->items[i].topic))
+			break;
+		topics[n++] = re->items[i].topic;
+	}
+	strset_fill(&named, topics, n);
+	names.others = &named;
+	for (size_t i = 0; i < n; i++) {
+		const char *at = strstr(rest, topics[i]);
+
+		if (!at)
 			break;
 		strbuf_putn(out, rest, (size_t)(at - rest));
-		utf8_shorten(out, name, columns,
-			utf8_difference(name, i > 0 ? re->items[i - 1].topic : NULL,
-				i + 1 < re->n_items ? re->items[i + 1].topic : NULL),
-			false);
-		rest = at + strlen(name);
+		names_put(names, out, topics[i], columns);
+		rest = at + strlen(topics[i]);
 	}
 	strbuf_put(out, rest);
+	strset_fini(&named);
+	mem_free(&topics);
 }

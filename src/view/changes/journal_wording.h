@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "view/list/names.h"
+
 struct record;
 struct strbuf;
 
@@ -18,6 +20,7 @@ static inline const char *or_unknown(const char *text)
 /* Does an item's text begin with the word for its state, as "elected: no answer, but ..." does? */
 bool journal_text_has_state(const char *text, const char *state);
 /* The effect as it was shown. Names over `columns` are shortened so that they still differ. */
-void journal_put_effect(struct strbuf *out, const struct record *re, size_t columns);
+void journal_put_effect(
+	struct strbuf *out, const struct record *re, struct names names, size_t columns);
 
 #endif

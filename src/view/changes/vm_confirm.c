@@ -95,6 +95,8 @@ static void put_items(struct confirm_page *cp)
 		const char *name = it->name, *detail = detail_of(cp->ar, it);
 		bool has_key = change_can_deselect(cp->cg);
 
+		if (cp->cg->step == CHANGE_CONFIRMING && cp->cg->findings.words.part.marked)
+			name = cp->cg->findings.words.part.marked;
 		if (utf8_columns(name) > columns) {
 			put(cp, CELL_NORMAL, "%s", name);
 			name = "";
@@ -142,7 +144,7 @@ static void put_group(struct page *pg, const char *before, const struct finding_
 	if (finding_shows_use(fg->first))
 		style = CELL_WRONG;
 	strbuf_put(&text, before);
-	finding_group_text(fg, n_items, &text);
+	finding_group_text(fg, n_items, pg->tb.names.cl, &text);
 	page_text(pg, labels[sv], text.s, style);
 }
 

@@ -57,7 +57,7 @@ static void push_findings(struct view *vm, const struct record *re)
 	for (size_t i = 0; i < n; i++) {
 		strbuf_clear(&text);
 		strbuf_printf(&text, "%s: ", severity_name(groups[i].first->severity));
-		finding_group_text(&groups[i], 0, &text);
+		finding_group_text(&groups[i], 0, NULL, &text);
 		page_text(&vm->page, i == 0 ? "Findings" : "", text.s, CELL_NORMAL);
 	}
 	mem_free(&groups);

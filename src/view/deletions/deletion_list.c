@@ -277,7 +277,7 @@ static bool can_wait(const struct view *view)
 }
 
 static const struct field fields[] = {
-	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT, .min = 12, .fit = 24,
+	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT, .min = 12, .fit = 30,
 		.max = 260, .json = "topic", .arg = offsetof(struct deletion, topic) },
 	{ get_state, "STATE", "state", .min = 9, .fit = 24, .json = "state" },
 	{ get_bar, "PROGRESS", "progress", FIELD_BIG_FIRST | FIELD_NEEDS_DATA | FIELD_PICTURE,

@@ -165,13 +165,13 @@ static struct value is_in_trouble(const struct item *it)
 #define MEMBER(name) .arg = offsetof(struct consumer_group, name)
 
 static const struct field fields[] = {
-	{ field_text, "GROUP", "name", FIELD_NAME | FIELD_SEARCH, MEMBER(name), .min = 8, .fit = 20,
-		.max = 60, .json = "group" },
+	{ field_text, "GROUP", "name", FIELD_NAME | FIELD_SEARCH, MEMBER(name), .min = 8, .fit = 30,
+		.max = 249, .json = "group" },
 	{ get_state, "STATE", "state", .min = 11, .json = "state" },
 	{ get_since, "FOR", "for", FIELD_AMOUNT, .min = 4, .json = "since" },
 	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 9, .fit = 16, .json = "lag" },
 	{ get_behind, "BEHIND", "behind", FIELD_AMOUNT, .min = 6, .json = "seconds_behind" },
-	{ get_left, "LEFT", "left", FIELD_AMOUNT | FIELD_APART, .min = 5, .json = "seconds_left" },
+	{ get_left, "LEFT", "left", FIELD_AMOUNT, .min = 5, .json = "seconds_left" },
 	{ get_until_loss, "LOSS IN", "loss", FIELD_RIGHT, .min = 7, .need = 2,
 		.json = "seconds_until_loss" },
 	{ get_members, "MEMBERS", "members", FIELD_AMOUNT, .min = 7, .need = 3, .json = "members" },

@@ -141,7 +141,7 @@ static struct value is_outside(const struct item *it)
 
 static const struct field fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH, .min = 8,
-		.fit = 18, .max = 60, .json = "topic" },
+		.fit = 30, .max = 249, .json = "topic" },
 	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .fit = 7,
 		.json = "partition" },
 	{ get_committed, "COMMITTED", "committed", FIELD_AMOUNT, .min = 9, .fit = 25, .need = 2,
@@ -356,11 +356,10 @@ static void describe(struct view *view)
 {
 	const struct consumer_group *gr = group_of(view);
 	struct arena *ar = view->page.text;
-	SCOPED_STRBUF(name);
 
-	utf8_shorten(
-		&name, view->arg + strlen(GROUP_KEY), text_columns(view) / 2, 0, view->is_ascii);
-	view_title(view, "%s   ", name.s);
+	view_title(view, "%s   ",
+		names_cut(view_names(view), view->arg + strlen(GROUP_KEY), text_columns(view) / 2,
+			ar));
 	if (!gr) {
 		view_title(view, "not listed");
 		view_empty(view, "No broker lists this group any more.");

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "base/utf8.h"
+#include "view/list/view.h"
 
 enum { REPLICAS_NAMED = 3, REASON_STEP = 4 };
 enum { NEED_LAST = 200 }; /* of a column that has no data */
@@ -313,12 +314,10 @@ const struct field *field_of_word(const struct field *fields, const char *word)
 
 struct column field_column(const struct field *field)
 {
-	return (struct column){ field->title, field->name,
-		.right = field->flags & (FIELD_RIGHT | FIELD_APART),
-		.is_apart = field->flags & FIELD_APART,
-		.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_PATH | FIELD_REASON),
+	return (struct column){ field->title, field->name, .right = field->flags & FIELD_RIGHT,
+		.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_REASON),
 		.is_reason = field->flags & FIELD_REASON, .is_name = field->flags & FIELD_NAME,
-		.is_path = field->flags & FIELD_PATH, .is_picture = field->flags & FIELD_PICTURE,
+		.is_picture = field->flags & FIELD_PICTURE,
 		.big_first = field->flags & FIELD_BIG_FIRST };
 }
 
@@ -332,10 +331,15 @@ void field_fit(
 {
 	bool is_empty = field->has_data ? !field->has_data(view)
 					: (field->flags & FIELD_IF_ANY) && widest == 0;
+	uint16_t fit = field->fit;
 
+	if (col->is_name && field->need == 0 && fit > 0) {
+		col->widest = clamp(widest, 0, UINT16_MAX);
+		fit = clamp(view_name_room(view, fit), 0, field->max);
+	}
 	if (col->is_reason) /* so that a changing number in it rarely moves the columns */
 		widest += REASON_STEP - widest % REASON_STEP;
-	col->min = clamp(widest, field->min, field->fit) + col->is_apart;
+	col->min = clamp(widest, field->min, fit);
 	col->max = clamp(field->fit ? widest : field->max, col->min, field->max);
 	col->need = !is_empty                     ? field->need
 		: field->flags & FIELD_NEEDS_DATA ? NEED_NEVER

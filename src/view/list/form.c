@@ -8,10 +8,7 @@ enum { CURSOR_COLUMNS = 2, TEXT_COLUMNS = 26, GAP_COLUMNS = 2 };
 
 const char *form_fit(const struct view *view, const char *text, int columns)
 {
-	SCOPED_STRBUF(cut);
-	size_t used = utf8_shorten(&cut, text ? text : "", (size_t)columns, 0, view->is_ascii);
-
-	return arena_printf(view->page.text, "%s%*s", cut.s, columns - (int)used, "");
+	return names_pad(view_names(view), text ? text : "", (size_t)columns, view->page.text);
 }
 
 static struct cell text_cell(const struct view *view, const struct form_field *field)

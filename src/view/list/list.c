@@ -14,6 +14,7 @@
 
 #include "base/array.h"
 #include "base/map.h"
+#include "base/strset.h"
 
 enum {
 	NO_PARTITION = -1,
@@ -58,6 +59,7 @@ struct list {
 	struct column cols[TABLE_COLUMNS_MAX];
 	size_t widest[TABLE_COLUMNS_MAX];
 	size_t measured[TABLE_COLUMNS_MAX], n_measured; /* the columns that have `fit` */
+	struct strset column_names[TABLE_COLUMNS_MAX];  /* empty until a name is shortened */
 	struct arena *scratch;
 	struct strbuf key;
 	struct map *selected; /* the view's, unless it has replaced it */
@@ -199,7 +201,7 @@ static int compare_texts(const void *a, const void *b, void *ctx)
 	int by = 0;
 
 	if (x->rank != RANK_LAST && y->rank != RANK_LAST)
-		by = strcmp(list->texts.s + x->rank, list->texts.s + y->rank);
+		by = strverscmp(list->texts.s + x->rank, list->texts.s + y->rank);
 	return by == 0 ? compare_ranks(a, b) : list->is_descending ? -by : by;
 }
 
@@ -321,11 +323,18 @@ static size_t count_by_loading(const struct list *list)
 	return it.at;
 }
 
+static void forget_names(struct list *list)
+{
+	for (size_t i = 0; i < TABLE_COLUMNS_MAX; i++)
+		strset_fini(&list->column_names[i]);
+}
+
 /* Forgets all about the previous entities. */
 static void reload(struct list *list)
 {
 	struct view *view = list->view;
 
+	forget_names(list);
 	arena_clear(view->kept);
 	mem_free(&list->names);
 	mem_free(&list->topics);
@@ -594,6 +603,29 @@ void list_each(
 	}
 }
 
+const struct strset *list_names(struct list *list, size_t col)
+{
+	struct strset *set = &list->column_names[col];
+
+	if (set->n > 0 || !list->type->load)
+		return set;
+	struct item it = item_of(list, arena_new(0));
+	const char **names = arena_alloc(it.ar, (list->n_entities + 1) * sizeof(*names));
+	size_t n = 0;
+
+	for (; it.at < list->n_entities; it.at++) {
+		const char *name = list->type->load(&it)
+			? field_cell(&list->type->fields[col], &it).text
+			: NULL;
+
+		if (name && (n == 0 || strcmp(name, names[n - 1]) != 0))
+			names[n++] = name;
+	}
+	strset_fill(set, names, n);
+	arena_free(&it.ar);
+	return set;
+}
+
 static void fill_row(const struct table *tb, size_t i, struct row *out, struct arena *ar)
 {
 	const struct list *list = tb->vm;
@@ -668,7 +700,7 @@ struct list *list_new(struct view *view)
 			list->measured[list->n_measured++] = n;
 	}
 	view->page.tb = (struct table){ list->cols, n, .sort_col = -1, .fill = fill_row,
-		.key = key_of_row, .find = find_row, .vm = list };
+		.key = key_of_row, .find = find_row, .vm = list, .list = list };
 	return list;
 }
 
@@ -678,6 +710,7 @@ void list_free(struct list **pp)
 
 	for (size_t i = 0; i < QUERY_WORDS_MAX; i++)
 		condition_fini(&list->conditions[i]);
+	forget_names(list);
 	mem_free(&list->rows.v);
 	mem_free(&list->names);
 	mem_free(&list->topics);

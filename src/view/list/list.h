@@ -23,5 +23,7 @@ bool list_shows(const struct list *list, struct item *it); /* it passes the filt
 
 /* Counts the selection, and removes the rows that no longer exist. */
 void selection_update(struct view *view);
+/* The texts of a column, also those that the filter hides. */
+const struct strset *list_names(struct list *list, size_t col);
 
 #endif

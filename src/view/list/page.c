@@ -87,6 +87,7 @@ void page_begin(struct page *pg)
 {
 	arena_clear(pg->text);
 	pg->n_rows = 0;
+	pg->tb.heading = pg->tb.heading_end = 0;
 }
 
 void page_row(struct page *pg, const char *key, const char *label, const char *text, enum cell_style style)

@@ -8,9 +8,10 @@
 #include "base/str.h"
 #include "base/units.h"
 #include "base/utf8.h"
+#include "list.h"
 #include "view/list/query.h"
 
-enum { TABLE_MARK_COLUMNS = 2, TABLE_GAP_COLUMNS = 1 };
+enum { NAME_ROOM_MIN = 26, TABLE_MARK_COLUMNS = 2, TABLE_GAP_COLUMNS = 1 };
 
 /* ---- filling a row ------------------------------------------------------- */
 
@@ -82,34 +83,67 @@ uint16_t table_count_columns(uint64_t n)
 
 /* ---- layout -------------------------------------------------------------- */
 
-/* Columns that a column takes when it joins: its own and the gap before it. */
-static size_t table_cost(const struct column *co, bool is_first)
+size_t table_gap(const struct table *tb, const uint16_t *widths, size_t col)
 {
-	return co->min + (is_first ? 0 : TABLE_GAP_COLUMNS);
+	for (size_t before = col; before-- > 0;)
+		if (widths[before] > 0)
+			return TABLE_GAP_COLUMNS + (tb->cols[before].right && !tb->cols[col].right);
+	return 0;
 }
 
-/* Takes `over` columns from what grows, down to one each; then drops from the right, but for the first. Returns
- * the columns given up, which may be more or less than `over`. */
-static size_t table_squeeze(const struct table *tb, size_t over, uint16_t *widths)
+static size_t table_used(const struct table *tb, const uint16_t *widths)
 {
-	size_t given = 0;
+	size_t used = TABLE_MARK_COLUMNS;
 
-	for (size_t i = 0; i < tb->n_cols && over > 0; i++) {
-		size_t spare = tb->cols[i].grows && widths[i] > 0 ? widths[i] - 1u : 0;
-		size_t take = spare < over ? spare : over;
+	for (size_t i = 0; i < tb->n_cols; i++)
+		if (widths[i] > 0)
+			used += table_gap(tb, widths, i) + widths[i];
+	return used;
+}
 
-		widths[i] = (uint16_t)(widths[i] - take);
-		over -= take;
-		given += take;
+size_t table_wanted_columns(const struct table *tb)
+{
+	uint16_t widths[TABLE_COLUMNS_MAX];
+
+	for (size_t i = 0; i < tb->n_cols; i++) {
+		const struct column *co = &tb->cols[i];
+		uint16_t name = co->widest < NAME_ROOM_MAX ? co->widest : NAME_ROOM_MAX;
+
+		widths[i] = co->need == NEED_NEVER ? 0 : co->min > name ? co->min : name;
 	}
-	for (size_t i = tb->n_cols; i-- > 1 && over > 0;) {
-		size_t gain = widths[i] ? widths[i] + (size_t)TABLE_GAP_COLUMNS : 0;
+	return table_used(tb, widths);
+}
 
+static void table_narrow(const struct table *tb, size_t width, uint16_t *widths, size_t col, size_t least)
+{
+	size_t used = table_used(tb, widths);
+
+	if (used <= width || !tb->cols[col].grows || widths[col] <= least)
+		return;
+	size_t over = used - width, spare = widths[col] - least;
+
+	widths[col] = (uint16_t)(widths[col] - (spare < over ? spare : over));
+}
+
+/* The last text gives way first, then the names, then all that grows. At last, columns go from the right. */
+static void table_squeeze(const struct table *tb, size_t width, uint16_t *widths)
+{
+	enum { TEXT_LEAST = 14 };
+	size_t last = tb->n_cols;
+
+	while (last > 0 && widths[last - 1] == 0)
+		last--;
+	if (last > 0)
+		table_narrow(tb, width, widths, last - 1, TEXT_LEAST);
+	for (size_t i = 0; i < tb->n_cols; i++)
+		if (tb->cols[i].is_name)
+			table_narrow(tb, width, widths, i, NAME_ROOM_MIN);
+	for (size_t i = tb->n_cols; i-- > 0;)
+		table_narrow(tb, width, widths, i, TEXT_LEAST);
+	for (size_t i = 0; i < tb->n_cols; i++)
+		table_narrow(tb, width, widths, i, 1);
+	for (size_t i = tb->n_cols; i-- > 1 && table_used(tb, widths) > width;)
 		widths[i] = 0;
-		over -= gain < over ? gain : over;
-		given += gain;
-	}
-	return given;
 }
 
 /* The hidden column that is needed most, n_cols when there is none. */
@@ -124,9 +158,11 @@ static size_t table_next_needed(const struct table *tb, const uint16_t *widths)
 	return best;
 }
 
-/* Gives the spare room to the columns that grow, from the left. Returns the columns used then. */
-static size_t table_grow(const struct table *tb, size_t width, size_t used, uint16_t *widths)
+/* Gives the spare room to the columns that grow, from the left. */
+static void table_grow(const struct table *tb, size_t width, uint16_t *widths)
 {
+	size_t used = table_used(tb, widths);
+
 	for (size_t i = 0; i < tb->n_cols && used < width; i++) {
 		size_t more = width - used;
 
@@ -137,36 +173,26 @@ static size_t table_grow(const struct table *tb, size_t width, size_t used, uint
 		widths[i] = (uint16_t)(widths[i] + more);
 		used += more;
 	}
-	return used;
 }
 
 void table_layout(const struct table *tb, size_t width, uint16_t *widths)
 {
-	size_t used = TABLE_MARK_COLUMNS, next;
-	bool is_first = true;
+	size_t next;
 
-	for (size_t i = 0; i < tb->n_cols; i++) {
+	for (size_t i = 0; i < tb->n_cols; i++)
 		widths[i] = tb->cols[i].need == 0 ? tb->cols[i].min : 0;
-		if (widths[i] > 0) {
-			used += table_cost(&tb->cols[i], is_first);
-			is_first = false;
-		}
-	}
-	if (used > width)
-		used -= table_squeeze(tb, used - width, widths);
+	table_squeeze(tb, width, widths);
 	while ((next = table_next_needed(tb, widths)) < tb->n_cols) {
-		size_t cost = table_cost(&tb->cols[next], is_first);
-
-		/* Strictly in order: what is needed less doesn't slip in before. */
-		if (used + cost > width)
-			break;
 		widths[next] = tb->cols[next].min;
-		used += cost;
-		is_first = false;
+		/* Strictly in order: what is needed less doesn't slip in before. */
+		if (table_used(tb, widths) > width) {
+			widths[next] = 0;
+			break;
+		}
 		if (tb->cols[next].is_reason)
-			used = table_grow(tb, width, used, widths);
+			table_grow(tb, width, widths);
 	}
-	table_grow(tb, width, used, widths);
+	table_grow(tb, width, widths);
 }
 
 /* ---- text ---------------------------------------------------------------- */
@@ -180,24 +206,18 @@ static void table_put_blanks(struct strbuf *out, size_t n)
 /* "at most since" has a plain form; every other sign past ASCII is escaped there. */
 static const char table_at_most[] = "\xe2\x89\xa4";
 
-const char *table_cut(const struct column *co, const char *text, size_t width, size_t keep, bool ascii, char buf[TABLE_CUT_MAX])
+struct cell table_fit(const struct table *tb, size_t col, struct cell cell, size_t width, struct arena *ar)
 {
-	const char *tail = text;
-	size_t len = strlen(text);
+	struct names names = tb->names;
 
-	if (co->is_name && width > 0 && len < TABLE_CUT_MAX && utf8_columns(text) > width) {
-		SCOPED_STRBUF(sb);
-
-		utf8_shorten(&sb, text, width, keep, ascii);
-		return str_copy(buf, TABLE_CUT_MAX, sb.s) ? buf : text;
-	}
-	if (!co->is_path || width < 2 || (len < TABLE_CUT_MAX && utf8_columns(text) <= width))
-		return text;
-	if (len > TABLE_CUT_MAX / 2)
-		tail += len - TABLE_CUT_MAX / 2; /* no more is on any screen, and each look at the rest costs its length */
-	while (*tail != '\0' && (utf8_columns(tail) > width - 1 || ((unsigned char)*tail & 0xC0) == 0x80))
-		tail++;
-	return str_printf(buf, TABLE_CUT_MAX, "%s%s", ascii ? UTF8_CUT_ASCII : "\u2026", tail) ? buf : text;
+	if (!cell.text || !tb->cols[col].is_name || cell.n_attrs > 0)
+		return names_fit(names, cell, width, ar);
+	if (utf8_columns_as(cell.text, strlen(cell.text), names.is_ascii) <= width)
+		return cell;
+	if (tb->list && !names_has(names, cell.text))
+		names.others = list_names(tb->list, col);
+	cell.text = names_cut(names, cell.text, width, ar);
+	return cell;
 }
 
 /* Cell text in `width` columns, padded on the side it asks for. */
@@ -227,26 +247,22 @@ static void table_end_line(struct strbuf *out, size_t from)
 	strbuf_putc(out, '\n');
 }
 
-static void table_put_line(const struct table *tb, size_t width, const uint16_t *widths, const struct row *ro, bool ascii, struct strbuf *out)
+static void table_put_line(const struct table *tb, size_t width, const uint16_t *widths, const struct row *ro, struct arena *ar, struct strbuf *out)
 {
 	size_t from = out->len;
-	bool is_first = true;
+	bool ascii = tb->names.is_ascii;
 
 	strbuf_putc(out, ro && ro->mark ? ro->mark : ' ');
 	strbuf_putc(out, ' ');
 	if (ro && ro->is_wide)
 		table_put_cell(out, ro->cells[0].text, width - 2, false, ascii);
 	for (size_t i = 0; i < tb->n_cols && !(ro && ro->is_wide); i++) {
-		const char *text = ro ? ro->cells[i].text : tb->cols[i].title;
-		char cut[TABLE_CUT_MAX];
+		const char *text = ro ? ro->cells[i].text : column_heading(&tb->cols[i]);
 
 		if (widths[i] == 0)
 			continue;
-		if (!is_first)
-			table_put_blanks(out, TABLE_GAP_COLUMNS);
-		is_first = false;
-		table_put_cell(out, table_cut(&tb->cols[i], text ? text : "", widths[i], 0, ascii, cut), widths[i] - tb->cols[i].is_apart, tb->cols[i].right, ascii);
-		table_put_blanks(out, tb->cols[i].is_apart);
+		table_put_blanks(out, table_gap(tb, widths, i));
+		table_put_cell(out, table_fit(tb, i, cell_of(CELL_NORMAL, text ? text : ""), widths[i], ar).text, widths[i], tb->cols[i].right, ascii);
 	}
 	table_end_line(out, from);
 }
@@ -255,14 +271,16 @@ void table_print(const struct table *tb, size_t width, size_t first, size_t coun
 {
 	uint16_t widths[TABLE_COLUMNS_MAX];
 	struct arena *ar = arena_new(0);
+	struct table shown = *tb;
 
 	assert(tb->n_cols <= TABLE_COLUMNS_MAX);
 	table_layout(tb, width, widths);
-	table_put_line(tb, width, widths, NULL, ascii, out);
+	shown.names.is_ascii = ascii;
+	table_put_line(&shown, width, widths, NULL, ar, out);
 	for (size_t i = first; i < tb->n_rows && i - first < count; i++) {
 		struct row ro = table_row(tb, i, ar);
 
-		table_put_line(tb, width, widths, &ro, ascii, out);
+		table_put_line(&shown, width, widths, &ro, ar, out);
 	}
 	arena_free(&ar);
 }

@@ -9,6 +9,8 @@
 #include "list.h"
 #include "view/list/advice.h"
 
+enum { USUAL_WIDTH = 80, USUAL_HEIGHT = 19 };
+
 struct view *view_new(
 	const struct view_type *type, const struct world_facts *world, const char *arg)
 {
@@ -99,6 +101,7 @@ bool view_conditions_changed(struct view *view, const struct changes *ch)
 static void describe(struct view *view)
 {
 	page_begin(&view->page);
+	view->page.tb.names = view_names(view);
 	view->page.tb.title[0] = '\0';
 	view->page.tb.title_style = CELL_NORMAL;
 	view->page.tb.title_from = view->page.tb.title_styled = 0;
@@ -147,6 +150,11 @@ bool view_update(struct view *view, const struct changes *ch, const struct query
 	view->reasons = 0;
 	view->is_built = true;
 	return differs;
+}
+
+struct names view_names(const struct view *view)
+{
+	return (struct names){ .cl = view->cl, .is_ascii = view->is_ascii };
 }
 
 const struct table *view_table(const struct view *view)
@@ -340,10 +348,18 @@ bool view_enter_named(const struct view *view, const char *key, struct view_targ
 		(str_starts(key, "broker:") && str_to_i64(to->arg, INT32_MIN, INT32_MAX, &id));
 }
 
+size_t view_name_room(const struct view *view, size_t columns)
+{
+	enum { NAME_SHARE = 4 };
+
+	if (view->page.width <= USUAL_WIDTH)
+		return columns;
+	columns += (size_t)(view->page.width - USUAL_WIDTH) / NAME_SHARE;
+	return columns < NAME_ROOM_MAX ? columns : NAME_ROOM_MAX;
+}
+
 bool view_is_large(const struct view *view)
 {
-	enum { USUAL_WIDTH = 80, USUAL_HEIGHT = 19 };
-
 	return view->page.width > USUAL_WIDTH || view->height > USUAL_HEIGHT;
 }
 

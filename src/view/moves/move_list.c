@@ -206,11 +206,11 @@ static struct value get_brokers(const struct item *it)
 
 static const struct field fields[] = {
 	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_SEARCH, MEMBER(topic), .min = 10,
-		.fit = 16, .max = 249, .json = "topic" },
-	{ get_id, "PART", "partition", FIELD_APART, MEMBER(partition), .min = 4, .fit = 7,
+		.fit = 30, .max = 249, .json = "topic" },
+	{ get_id, "PART", "partition", FIELD_RIGHT, MEMBER(partition), .min = 4, .fit = 7,
 		.json = "partition" },
-	{ get_move, "MOVE", "move", FIELD_GROWS | FIELD_BY_TEXT | FIELD_SEARCH, .min = 6, .fit = 11,
-		.max = 40, .need = 1, .json = "move" },
+	{ get_move, "MOVE", "move", FIELD_GROWS | FIELD_BY_TEXT | FIELD_SEARCH, .min = 6, .fit = 24,
+		.max = 60, .json = "move" },
 	{ get_ids, "TARGET", "target", FIELD_BY_TEXT, MEMBER(target), .min = 6, .fit = 20,
 		.need = 7, .json = "target_replicas" },
 	{ get_bar, "PROGRESS", "progress", FIELD_BIG_FIRST, .min = 12, .need = 5 },

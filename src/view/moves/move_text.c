@@ -406,7 +406,7 @@ const char *progress_floor_text(const struct progress *pr, struct arena *ar)
 	if (!pr || pr->floor == 0)
 		return "Each paused copy still receives about 1 MiB every 11 s.";
 	return arena_printf(ar,
-		"Paused copies still receive about %s/s: 1 MiB each every 11 s, and a broker up to "
+		"Paused copies still receive up to %s/s: 1 MiB each every 11 s, and a broker up to "
 		"10 MiB from each leader.",
 		UNITS_BYTES(pr->floor));
 }

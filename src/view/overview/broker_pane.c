@@ -134,7 +134,7 @@ static struct value get_listed(const struct item *it)
 enum { ID, STATE, SINCE, ADDRESS, RACK, LEADERS, REPLICAS, UNDER, INFLOW, SIZE, DISK };
 
 static const struct field fields[] = {
-	{ get_listed, "ID", "broker", FIELD_APART | FIELD_SEARCH, ID, .min = 2, .fit = 11 },
+	{ get_listed, "ID", "broker", FIELD_RIGHT | FIELD_SEARCH, ID, .min = 2, .fit = 11 },
 	{ get_listed, "STATE", "state", FIELD_SEARCH, STATE, .min = 5 },
 	{ get_listed, "SINCE", "since", 0, SINCE, .min = 11, .need = 6 },
 	{ get_listed, "ADDRESS", "address", FIELD_NAME | FIELD_SEARCH, ADDRESS, .min = 7, .fit = 22,

@@ -52,11 +52,9 @@ struct cause_text {
 static const char *name_text(const struct cause_writer *wr, const char *name)
 {
 	size_t most = wr->columns - strlen("()");
-	SCOPED_STRBUF(sb);
 
-	utf8_shorten(
-		&sb, name, utf8_columns(name) <= most ? most : most / 2, 0, wr->view->is_ascii);
-	return strbuf_to_arena(&sb, wr->ar);
+	return names_cut(view_names(wr->view), name,
+		utf8_columns(name) <= most ? most : most * 2 / 3, wr->ar);
 }
 
 /* A text that begins with "Broker 4 (kafka04.example)" and `verb`, and opens that broker. */

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The overview's consumer groups with charts of their lag. it->of is a struct consumer_group. */
+#include <sys/param.h>
+
 #include "core/groups/readers.h"
 #include "core/rates/rates.h"
 #include "panes.h"
@@ -10,12 +12,15 @@ enum { LEAST_ROWS = 4 };
 /* A chart is at least as high as the records of this time, so that a small lag looks small. */
 enum { SCALE_SECONDS = 10 };
 /* Of all columns but the name and the chart, with their gaps. */
-enum { FIXED_COLUMNS = 33 };
+enum { FIXED_COLUMNS = 34 };
 enum { NAME, STATE, BEHIND, LAG, CHART, WHY };
 
 static int chart_columns(const struct view *view)
 {
-	return clamped((view->page.width - FIXED_COLUMNS) / 2 - 2, 8, GROUP_SAMPLES);
+	int room = view->page.width - FIXED_COLUMNS;
+	int name_columns = view_table(view)->cols[NAME].min;
+
+	return clamped(MIN(room / 2 - 2, room - name_columns), 8, GROUP_SAMPLES);
 }
 
 /* Covers all samples. A column has the last sample of its share. */
@@ -55,8 +60,8 @@ static struct value get_listed(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_listed, "GROUP", "name", FIELD_NAME | FIELD_SEARCH, NAME, .min = 12, .fit = 14,
-		.max = 40 },
+	{ get_listed, "GROUP", "name", FIELD_NAME | FIELD_SEARCH, NAME, .min = 12, .fit = 26,
+		.max = 60 },
 	{ get_listed, "STATE", "state", FIELD_SEARCH, STATE, .min = 11 },
 	{ get_listed, "BEHIND", "behind", FIELD_RIGHT, BEHIND, .min = 6 },
 	{ get_listed, "LAG", "lag", FIELD_RIGHT, LAG, .min = 9, .fit = 16 },

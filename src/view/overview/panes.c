@@ -30,10 +30,7 @@ void pane_title_age(struct view *view, wall_ms seen)
 
 const char *pane_name(const struct view *view, const char *name, int columns)
 {
-	SCOPED_STRBUF(text);
-	size_t used = utf8_shorten(&text, name, (size_t)columns, 0, view->is_ascii);
-
-	return arena_printf(view->kept, "%s%*s", text.s, columns - (int)used, "");
+	return names_pad(view_names(view), name, (size_t)columns, view->kept);
 }
 
 struct value pane_borrow(const struct view_type *list, const char *column, const struct item *it)

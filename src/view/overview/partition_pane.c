@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The overview's counters of partitions, with their charts. Spare rows show the worst topics. */
+#include <string.h>
+#include <sys/param.h>
+
 #include "base/utf8.h"
 #include "chart.h"
 #include "core/timeline/timeline.h"
@@ -131,10 +134,21 @@ static struct cell topic_note(const struct view *view, const struct topic *tp)
 	return cell_of(CELL_DIM, field_cell(size, &it).text);
 }
 
+static int longest_name(const struct view *view)
+{
+	const struct partition_state *pane = view->state;
+	int longest = view->page.width / 4;
+
+	for (int i = 0; i < pane->topics.n; i++)
+		longest = MAX(longest, (int)strlen(view->cl->topics[pane->topics.v[i].at]->name));
+	return longest;
+}
+
 static void put_strips(struct view *view, int room)
 {
 	const struct partition_state *pane = view->state;
-	int name_columns = clamped(view->page.width / 4, line_indent(view) - 1, NAME_COLUMNS_MAX);
+	int name_columns = clamped(longest_name(view), line_indent(view) - 1,
+		MIN(view->page.width / 2, NAME_COLUMNS_MAX));
 	int columns = view->page.width - PANE_MARGIN - name_columns - NOTE_COLUMNS - 2;
 
 	if (room <= STRIPS_MIN || columns <= 0)

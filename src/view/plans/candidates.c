@@ -9,6 +9,7 @@
 #include "view/plans/plan_form.h"
 
 enum { CANDIDATES_MIN = 4, HEIGHT_SHARE = 4, RACK_COLUMNS_MAX = 10, FREE_COLUMNS = 5 };
+enum { METER_COLUMNS = 8, WHOLE_RACK_COLUMNS = 20 };
 
 static const char *const reason_texts[PLAN_REASONS] = {
 	[REASON_DRAINED] = "is being emptied",
@@ -27,18 +28,6 @@ static const char *const reason_texts[PLAN_REASONS] = {
 	[REASON_EVEN_COUNTS] = "evens counts",
 	[REASON_EVEN_TRAFFIC] = "evens traffic",
 	[REASON_EVEN_DIRS] = "balances its log dirs",
-};
-
-/* In the order of the pane. */
-enum standing { STANDING_CHOSEN, STANDING_POSSIBLE, STANDING_WARNED, STANDING_REFUSED };
-
-struct prospect {
-	int32_t id;
-	const char *rack;
-	int64_t free, room; /* in its roomiest log dir, and up to the limit there; -1: unknown */
-	enum standing standing;
-	struct cell verdict;
-	struct arena *ar;
 };
 
 struct asked_row {
@@ -84,14 +73,17 @@ static const char *reason_for(const struct asked_row *row, int32_t broker)
 
 /* ---- one candidate ---- */
 
-static void read_room(const struct plan_facts *fa, const struct broker *br, struct prospect *it)
+static void read_room(const struct plan_form *form, const struct broker *br, struct prospect *it)
 {
 	for (size_t i = 0; br && br->up && br->disks && i < br->disks->n_dirs; i++) {
 		const struct disk_dir *dir = &br->disks->dirs[i];
-		struct volume volume = plan_volume(fa, br->id, dir);
+		struct volume volume = plan_volume(&form->fa, br->id, dir);
+		bool is_excluded = plan_goal_excludes_dir(&form->ed->plan->goal, br->id, dir->path);
 
-		if (dir->error || volume.total < 0 || volume.used < 0)
+		if (dir->error || is_excluded || volume.total < 0 || volume.used < 0)
 			continue;
+		if (MAX(volume.total - volume.used, 0) > it->free && volume.total > 0)
+			it->percent = disk_percent(MIN(volume.used, volume.total), volume.total);
 		it->free = MAX(it->free, MAX(volume.total - volume.used, 0));
 		it->room = MAX(it->room, MAX(volume.limit - volume.used, 0));
 	}
@@ -106,6 +98,18 @@ static bool take_objection(const struct plan_finding *finding, void *ctx)
 	it->standing = finding->severity == SEVERITY_ERROR ? STANDING_REFUSED : STANDING_WARNED;
 	it->verdict = cell_of(plan_severity_style(finding->severity),
 		arena_strdup(it->ar, finding->brief ? finding->brief : finding->kind));
+	return false;
+}
+
+static bool is_being_emptied(const struct plan *plan, int32_t broker)
+{
+	for (size_t i = 0; i < plan->goal.n; i++) {
+		const struct goal *goal = &plan->goal.v[i];
+		bool empties = goal->kind == GOAL_DRAIN || goal->kind == GOAL_REPLACE;
+
+		if (empties && ids_has(goal->brokers.v, goal->brokers.n, broker))
+			return true;
+	}
 	return false;
 }
 
@@ -127,6 +131,10 @@ static void try_broker(const struct asked_row *row, struct prospect *it)
 		it->verdict = cell_of(CELL_DEGRADED,
 			arena_printf(
 				it->ar, "disk above %d %%", plan_fill_percent(&row->form->fa)));
+	}
+	if (is_being_emptied(row->form->ed->plan, it->id)) {
+		it->standing = STANDING_WARNED;
+		it->verdict = cell_of(CELL_DEGRADED, reason_texts[REASON_DRAINED]);
 	}
 	plan_check_trial(row->form->ed->check, &trial, take_objection, it);
 }
@@ -161,11 +169,11 @@ static struct prospect candidate_of(const struct asked_row *row, int32_t broker,
 {
 	const struct broker *br = cluster_broker_find(row->form->fa.cl, broker);
 	struct prospect it = {
-		.id = broker, .rack = plan_rack(br), .free = -1, .room = -1, .ar = ar
+		.id = broker, .rack = plan_rack(br), .free = -1, .room = -1, .percent = -1, .ar = ar
 	};
 	struct plan_cell cell = cell_on(row, broker);
 
-	read_room(&row->form->fa, br, &it);
+	read_room(row->form, br, &it);
 	if (cell.is_present)
 		it.verdict = present_text(row, broker, ar);
 	else if (cell.is_planned)
@@ -230,9 +238,11 @@ static int best_first(const void *a, const void *b)
 static void put_table(struct view *view, const struct prospect *v, size_t n)
 {
 	struct page *pg = &view->page;
-	int id_columns = (int)strlen("ID"), rack_columns = 0;
+	int id_columns = (int)strlen("ID"), rack_columns = 0, free_columns = 0;
 
 	for (size_t i = 0; i < n; i++) {
+		if (v[i].free >= 0)
+			free_columns = FREE_COLUMNS;
 		id_columns = MAX(id_columns, table_number_columns(v[i].id));
 		if (v[i].rack)
 			rack_columns = MAX(
@@ -240,8 +250,8 @@ static void put_table(struct view *view, const struct prospect *v, size_t n)
 	}
 	rack_columns = MIN(rack_columns, MIN(RACK_COLUMNS_MAX, pg->width / 8));
 	page_wide_row(pg,
-		arena_printf(pg->text, "%*s %-*.*s %*s", id_columns, "ID", rack_columns,
-			rack_columns, "RACK", FREE_COLUMNS, "FREE"),
+		arena_printf(pg->text, "%*s %-*.*s %*.*s", id_columns, "ID", rack_columns,
+			rack_columns, "RACK", free_columns, free_columns, "FREE"),
 		CELL_DIM);
 	for (size_t i = 0; i < n; i++) {
 		bool has_cursor = v[i].id == view->world->form->cursor.broker;
@@ -251,8 +261,9 @@ static void put_table(struct view *view, const struct prospect *v, size_t n)
 		if (rack && (int)utf8_columns(rack) > rack_columns)
 			rack = matrix_rack_end(rack);
 		cell_printf(&line, pg->text, has_cursor ? CELL_HEADING : CELL_NORMAL,
-			"%*d %s %*s  ", id_columns, v[i].id, form_fit(view, rack, rack_columns),
-			FREE_COLUMNS, plan_amount_text(view, MEASURE_SIZE, v[i].free));
+			"%*d %s %*.*s  ", id_columns, v[i].id, form_fit(view, rack, rack_columns),
+			free_columns, free_columns,
+			plan_amount_text(view, MEASURE_SIZE, v[i].free));
 		cell_append(&line, pg->text, v[i].verdict);
 		page_wide_cell(pg, "", line);
 	}
@@ -270,6 +281,8 @@ void candidates_put(struct view *view)
 		return;
 	view_title(view, "%s %d", row.key.topic, row.key.partition);
 	page_wide_row(pg, candidates_row_text(form, pg->text), CELL_NORMAL);
+	if (form->choice.kind != CHOICE_CLOSED) /* they are listed below */
+		return;
 	for (size_t i = 0; i < view->cl->n_brokers; i++)
 		if (!cell_on(&row, view->cl->brokers[i]->id).is_present)
 			v[n++] = candidate_of(&row, view->cl->brokers[i]->id, pg->text);
@@ -278,4 +291,87 @@ void candidates_put(struct view *view)
 		put_table(view, v, MIN(n, most));
 	if (n > most)
 		page_wide_row(pg, arena_printf(pg->text, "and %zu more", n - most), CELL_DIM);
+}
+
+/* ---- the choice ---- */
+
+static bool is_offered(const struct asked_row *row, int32_t broker)
+{
+	const struct broker_choice *choice = &row->form->choice;
+
+	if (choice->kind == CHOICE_INSTEAD && broker == choice->subject)
+		return true;
+	return plan_entry_has(&row->entry, broker) == (choice->kind == CHOICE_SOURCE);
+}
+
+/* What the check would say after this choice. */
+static struct prospect try_choice(struct asked_row row, int32_t broker, struct arena *ar)
+{
+	const struct broker_choice *choice = &row.form->choice;
+	bool is_source = choice->kind == CHOICE_SOURCE;
+
+	row.place = plan_place_of(
+		row.entry.replicas, row.entry.n_replicas, is_source ? broker : choice->subject);
+	struct prospect it = candidate_of(&row, broker, ar);
+
+	if (is_source) {
+		struct prospect target = candidate_of(&row, choice->subject, ar);
+
+		try_broker(&row, &target);
+		it.standing = target.standing;
+		it.verdict = target.verdict;
+	} else if (broker != choice->subject && cell_on(&row, broker).is_present) {
+		it.standing = STANDING_WARNED;
+		it.verdict = cell_of(CELL_DIM, "has the replica now");
+	}
+	return it;
+}
+
+struct candidates candidates_find(const struct plan_form *form, const char *typed, struct arena *ar)
+{
+	const struct cluster *cl = form->fa.cl;
+	struct candidates found = { .n = 0 };
+	struct ids brokers = { 0 };
+	struct asked_row row;
+
+	if (!find_subject(form, &row, ar))
+		return found;
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		ids_push(&brokers, cl->brokers[i]->id);
+	for (size_t i = 0; i < row.entry.n_replicas; i++)
+		ids_add(&brokers, row.entry.replicas[i]);
+	found.v = arena_alloc(ar, (brokers.n + 1) * sizeof(*found.v));
+	for (size_t i = 0; i < brokers.n; i++)
+		if (is_offered(&row, brokers.v[i]) && plan_broker_matches(cl, brokers.v[i], typed))
+			found.v[found.n++] = try_choice(row, brokers.v[i], ar);
+	ids_fini(&brokers);
+	qsort(found.v, found.n, sizeof(*found.v), best_first);
+	return found;
+}
+
+struct cell candidate_line(struct candidates all, size_t at, struct arena *ar)
+{
+	const struct prospect *it = &all.v[at];
+	int id_columns = 0, rack_columns = 0;
+	bool has_sizes = false;
+	struct cell line = { 0 };
+
+	for (size_t i = 0; i < all.n; i++) {
+		id_columns = MAX(id_columns, table_number_columns(all.v[i].id));
+		rack_columns =
+			MAX(rack_columns, all.v[i].rack ? (int)utf8_columns(all.v[i].rack) : 0);
+		has_sizes |= all.v[i].percent >= 0;
+	}
+	cell_printf(&line, ar, CELL_HEADING, "%*d  ", id_columns, it->id);
+	if (rack_columns > 0)
+		cell_printf(&line, ar, CELL_NORMAL, "%s  ",
+			names_pad((struct names){ .cl = NULL }, it->rack ? it->rack : "",
+				(size_t)MIN(rack_columns, WHOLE_RACK_COLUMNS), ar));
+	if (has_sizes) {
+		cell_append(&line, ar, cell_meter(ar, CELL_CHART, it->percent, 100, METER_COLUMNS));
+		cell_printf(&line, ar, CELL_NORMAL, " %8s free  ",
+			it->free >= 0 ? UNITS_BYTES(it->free) : "?");
+	}
+	cell_append(&line, ar, it->verdict);
+	return line;
 }

@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/array.h"
+#include "base/shorten.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/reassign/plan_loss.h"
@@ -416,7 +417,7 @@ static const char *dir_name(
 	disks.dirs = arena_alloc(ar, br->n_dirs * sizeof(*disks.dirs));
 	for (size_t d = 0; d < br->n_dirs; d++)
 		disks.dirs[d].path = arena_strdup(ar, br->dirs[d].path);
-	return disk_dir_label(&disks, at, ar);
+	return disk_label_cut(&disks, disk_dir_label(&disks, at, ar), columns, false, ar);
 }
 
 static const char *dir_text(
@@ -426,7 +427,7 @@ static const char *dir_text(
 	SCOPED_STRBUF(path);
 	size_t used;
 
-	used = utf8_shorten(&path, dir_name(ar, br, at, columns), columns, 0, false);
+	used = shorten_name(&path, dir_name(ar, br, at, columns), columns, NULL, false);
 	return arena_printf(ar, "%s%*s %5s %5s %5s", path.s, (int)(columns - used), "",
 		fill_text(ar, dir->now, dir->total), fill_text(ar, dir->peak, dir->total),
 		fill_text(ar, dir->final, dir->total));

@@ -16,6 +16,8 @@ void goal_form_init(struct goal_form *gf)
 		.dir_broker = BROKER_NONE,
 		.is_outdated = true,
 		.is_stale = true };
+	for (enum goal_field id = TEXT_AMOUNT; id < GOAL_TEXTS_END; id++)
+		strbuf_init(&gf->texts[id].typed);
 	strbuf_init(&gf->result);
 }
 
@@ -23,10 +25,31 @@ void goal_form_fini(struct goal_form *gf)
 {
 	for (size_t i = 0; i < GOAL_SETS; i++)
 		ids_fini(&gf->sets[i]);
+	for (enum goal_field id = TEXT_AMOUNT; id < GOAL_TEXTS_END; id++)
+		strbuf_fini(&gf->texts[id].typed);
 	strset_fini(&gf->scope.topics);
 	mem_free(&gf->scope.replicas);
 	strset_fini(&gf->topics);
 	strbuf_fini(&gf->result);
+}
+
+void goal_form_type(struct goal_form *gf, enum goal_field id, const char *text)
+{
+	strbuf_clear(&gf->texts[id].typed);
+	strbuf_put(&gf->texts[id].typed, text);
+}
+
+const char *goal_form_blank(enum goal_field id)
+{
+	static const char *const blanks[GOAL_TEXTS_END] = { [TEXT_AMOUNT] = "all",
+		[TEXT_TOPICS] = "all",
+		[TEXT_EXCEPT] = "none",
+		[TEXT_AVOIDED_DIRS] = "none",
+		[TEXT_REPLICAS] = "as they are",
+		[TEXT_TOLERANCE] = "5 %",
+		[TEXT_MAX_BYTES] = "no limit" };
+
+	return blanks[id];
 }
 
 void goal_form_select(struct goal_form *gf, const struct replica_name *replicas, size_t n)
@@ -119,8 +142,10 @@ static void fill_set(struct goal_form *gf, enum goal_field set, struct ids broke
 
 static void fill_size(struct goal_text *text, int64_t bytes)
 {
+	char size[UNITS_TEXT_MAX];
+
 	if (bytes > 0)
-		plan_size_text(text->typed, bytes);
+		strbuf_put(&text->typed, plan_size_text(size, bytes));
 }
 
 static void fill_brokers(struct goal_form *gf, const struct goal *goal, const struct cluster *cl)
@@ -155,13 +180,12 @@ void goal_form_fill(struct goal_form *gf, const struct goal *goal, const struct 
 		str_printf(gf->dir, sizeof(gf->dir), "%s", goal->dir);
 	}
 	if (replicas > 0)
-		str_printf(gf->texts[TEXT_REPLICAS].typed, FORM_TEXT_MAX, "%d", replicas);
+		strbuf_printf(&gf->texts[TEXT_REPLICAS].typed, "%d", replicas);
 	if (goal->tolerance != GOAL_TOLERANCE)
-		str_printf(gf->texts[TEXT_TOLERANCE].typed, FORM_TEXT_MAX, "%g",
-			goal->tolerance / 10.0);
+		strbuf_printf(&gf->texts[TEXT_TOLERANCE].typed, "%g", goal->tolerance / 10.0);
 	if (goal->excluded_topics)
-		str_printf(
-			gf->texts[TEXT_EXCEPT].typed, FORM_TEXT_MAX, "%s", goal->excluded_topics);
+		goal_form_type(gf, TEXT_EXCEPT, goal->excluded_topics);
+	goal_put_excluded_dirs(&gf->texts[TEXT_AVOIDED_DIRS].typed, goal);
 }
 
 /* ---- to a goal ---- */
@@ -176,17 +200,34 @@ static void set_lack(struct goal_form *gf, enum goal_field id, const char *text)
 }
 
 /* NULL if the field is empty, or not on the page. */
-static const char *text_of(const struct goal_form *gf, enum goal_field id)
+static const char *typed_in(const struct goal_form *gf, enum goal_field id)
 {
-	const char *text = oddchar_skip_blanks(gf->texts[id].typed);
+	const char *text = oddchar_skip_blanks(gf->texts[id].typed.s);
 
 	return *text && goal_job_has(gf->job, id) ? text : NULL;
+}
+
+/* Also NULL if the text says what an empty field means. */
+static const char *text_of(const struct goal_form *gf, enum goal_field id)
+{
+	const char *text = typed_in(gf, id);
+
+	return text && !typed_is(text, SIZE_MAX, goal_form_blank(id)) ? text : NULL;
+}
+
+/* A topic may be named "all" or "none". */
+static const char *topics_in(
+	const struct goal_form *gf, enum goal_field id, const struct cluster *cl)
+{
+	const char *text = typed_in(gf, id);
+
+	return text && cluster_topic_find(cl, text) ? text : text_of(gf, id);
 }
 
 static void refuse(struct goal_form *gf, enum goal_field id, const char *advice)
 {
 	err_set(&gf->texts[id].error, ERR_USAGE, "%s", advice);
-	oddchar_explain(gf->texts[id].typed, &gf->texts[id].error);
+	oddchar_explain(gf->texts[id].typed.s, &gf->texts[id].error);
 }
 
 /* Returns the names, and counts them in the field. */
@@ -196,7 +237,7 @@ static const char **match_topics(
 	struct goal_text *field = &gf->texts[id];
 	SCOPED_STRBUF(item);
 	const char **names = arena_alloc(ar, (cl->n_topics + 1) * sizeof(*names));
-	struct pattern *pattern = pattern_new(oddchar_skip_blanks(field->typed), &field->error);
+	struct pattern *pattern = pattern_new(oddchar_skip_blanks(field->typed.s), &field->error);
 
 	for (size_t i = 0; i < cl->n_topics && !field->error.code; i++)
 		if (pattern_test(pattern, cl->topics[i]->name, &field->error) == PATTERN_YES)
@@ -209,15 +250,25 @@ static const char **match_topics(
 	}
 	if (id == TEXT_EXCEPT && !field->error.code &&
 		pattern_find_unmatched(pattern, names, field->n_topics, &item))
-		err_set(&field->warning, ERR_USAGE, "%s matches no topic.", item.s);
+		err_set(&field->warning, ERR_USAGE, "No topic matches %s.", item.s);
 	pattern_free(&pattern);
 	return names;
+}
+
+static void select_all_topics(struct goal_form *gf, const struct cluster *cl, struct arena *ar)
+{
+	const char **names = arena_alloc(ar, (cl->n_topics + 1) * sizeof(*names));
+
+	for (size_t i = 0; i < cl->n_topics; i++)
+		names[i] = cl->topics[i]->name;
+	strset_fill(&gf->topics, names, cl->n_topics);
+	gf->texts[TEXT_TOPICS].n_topics = cl->n_topics;
 }
 
 static void read_topics(struct goal_form *gf, const struct cluster *cl, struct goal *goal)
 {
 	struct goal_text *field = &gf->texts[TEXT_TOPICS];
-	const char *typed = text_of(gf, TEXT_TOPICS);
+	const char *typed = topics_in(gf, TEXT_TOPICS, cl);
 
 	strset_fini(&gf->topics);
 	if (goal_form_has_selection(gf)) {
@@ -232,14 +283,17 @@ static void read_topics(struct goal_form *gf, const struct cluster *cl, struct g
 		const char **names = match_topics(gf, TEXT_TOPICS, cl, goal->ar);
 
 		strset_fill(&gf->topics, names, field->n_topics);
+	} else if (goal->kind == GOAL_TO && typed_in(gf, TEXT_TOPICS)) {
+		select_all_topics(gf, cl, goal->ar);
 	} else if (goal->kind == GOAL_TO) {
-		set_lack(gf, TEXT_TOPICS, "Type the topics to move.");
+		set_lack(gf, TEXT_TOPICS,
+			"The field Topics needs the topics to move. Press Enter to go there.");
 	} else {
 		field->n_topics = cl->n_topics;
 	}
 	if (gf->topics.n > 0)
 		goal->topics = &gf->topics;
-	goal->excluded_topics = text_of(gf, TEXT_EXCEPT);
+	goal->excluded_topics = topics_in(gf, TEXT_EXCEPT, cl);
 	if (goal->excluded_topics)
 		match_topics(gf, TEXT_EXCEPT, cl, goal->ar);
 }
@@ -278,6 +332,14 @@ static void read_numbers(struct goal_form *gf, struct goal *goal)
 	goal->bytes = read_size(gf, TEXT_AMOUNT);
 	if (goal->kind == GOAL_FREE && goal->bytes == 0)
 		goal->bytes = GOAL_FREE_ALL;
+}
+
+static void read_avoided_dirs(struct goal_form *gf, const struct cluster *cl, struct goal *goal)
+{
+	const char *typed = text_of(gf, TEXT_AVOIDED_DIRS);
+
+	if (typed)
+		plan_input_avoided_dirs(goal, cl, typed, &gf->texts[TEXT_AVOIDED_DIRS].error);
 }
 
 static struct ids room_for_brokers(const struct cluster *cl, struct arena *ar)
@@ -378,6 +440,7 @@ bool goal_form_read(
 	read_subjects(gf, cl, goal);
 	read_receivers(gf, cl, goal);
 	read_topics(gf, cl, goal);
+	read_avoided_dirs(gf, cl, goal);
 	read_numbers(gf, goal);
 	for (enum goal_field id = TEXT_AMOUNT; id < GOAL_TEXTS_END; id++)
 		if (gf->texts[id].error.code)

@@ -194,6 +194,8 @@ bool goal_job_has(const struct goal_job *job, enum goal_field id)
 		return job->kind == GOAL_FREE;
 	case TEXT_REPLICAS:
 		return job->kind == GOAL_FACTOR || goal_takes_limit(job->kind, LIMIT_FACTOR);
+	case TEXT_AVOIDED_DIRS:
+		return goal_takes_limit(job->kind, LIMIT_EXCLUDE_DIRS);
 	case TEXT_TOLERANCE:
 		return goal_takes_limit(job->kind, LIMIT_TOLERANCE);
 	case TEXT_MAX_BYTES:

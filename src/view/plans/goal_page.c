@@ -7,27 +7,26 @@
 
 static const struct form_field text_fields[GOAL_TEXTS_END] = {
 	[TEXT_AMOUNT] = { .label = "Amount",
-		.blank = "all",
 		.help = "Type how much space to free, such as 500GiB." },
 	[TEXT_TOPICS] = { .label = "Topics",
-		.blank = "all",
 		.input = INPUT_TOPICS,
 		.has_signs = true,
 		.help = "Type names with commas, or a pattern such as orders.* (Tab completes)." },
 	[TEXT_EXCEPT] = { .label = "Except",
-		.blank = "none",
 		.input = INPUT_TOPICS,
 		.has_signs = true,
 		.help = "These topics stay. Type names with commas, or a pattern such as tmp.*" },
+	[TEXT_AVOIDED_DIRS] = { .label = "Avoid dirs",
+		.input = INPUT_DIRS,
+		.has_signs = true,
+		.help = "These log dirs get no replicas. Type them as 3:d1, with commas (Tab "
+			"completes)." },
 	[TEXT_REPLICAS] = { .label = "Replicas",
-		.blank = "as they are",
 		.help = "Type the number of replicas for each partition. A drain can only lower "
 			"it." },
 	[TEXT_TOLERANCE] = { .label = "Tolerance",
-		.blank = "5 %",
 		.help = "Type how far a balanced broker may be from the mean, in percent." },
 	[TEXT_MAX_BYTES] = { .label = "Copy up to",
-		.blank = "no limit",
 		.help = "Type the most that the plan may copy, such as 500GiB." },
 };
 
@@ -155,6 +154,14 @@ static void put_subject(struct view *view, const struct plan_form *form)
 					"stays in its draft or file." });
 }
 
+static bool has_several_dirs(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->disks && cl->brokers[i]->disks->n_dirs > 1)
+			return true;
+	return false;
+}
+
 static void put_text(struct view *view, const struct goal_form *gf, enum goal_field id)
 {
 	const struct goal_text *text = &gf->texts[id];
@@ -162,16 +169,19 @@ static void put_text(struct view *view, const struct goal_form *gf, enum goal_fi
 
 	if (!goal_job_has(gf->job, id) || (id == TEXT_TOPICS && goal_form_has_selection(gf)))
 		return;
+	if (id == TEXT_AVOIDED_DIRS && text->typed.len == 0 && !has_several_dirs(view->cl))
+		return;
 	field.key = field.label;
 	field.id = (int)id;
-	field.value = text->typed;
+	field.value = text->typed.s;
+	field.blank = goal_form_blank(id);
 	if (id == TEXT_TOPICS && gf->job->kind == GOAL_TO)
 		field.blank = NULL;
 	if (text->error.code)
 		field.error = text->error.text;
 	else if (text->warning.code)
 		field.error = text->warning.text;
-	if (field.input == INPUT_TOPICS && (text->typed[0] || text->n_topics > 0))
+	if (field.input == INPUT_TOPICS && (text->typed.len > 0 || text->n_topics > 0))
 		field.note = view_counted(view, text->n_topics, "topic");
 	form_put(view, field);
 }
@@ -264,5 +274,6 @@ const struct view_type goal_page = {
 	.side = &result_pane,
 	.describe_on = VIEW_ALWAYS,
 	.label_columns = 10,
+	.found_row = GOAL_ROW_ALL,
 	.describe = describe,
 };

@@ -103,7 +103,7 @@ static struct plan_editor *make_plan(
 	SCOPED_STRBUF(values);
 
 	goal_plan_around(plan, goal, fa, pins.n > 0 ? &pins : NULL, &reasons);
-	reversal_check(plan, goal, fa->cl, world->runs, fa->now);
+	reversal_check(plan, goal, fa, world->runs);
 	struct plan_editor *ed = plan_editor_new(plan, fa);
 
 	plan_edit_take_marks(ed, pins, reasons);

@@ -8,7 +8,7 @@
 #include "view/text/disk_text.h"
 
 enum { METER_COLUMNS = 8, DISK_COLUMNS = METER_COLUMNS + 8, AMOUNT_COLUMNS = 7, BOX_COLUMNS = 3 };
-enum { RACK_COLUMNS_MAX = 12, PATH_COLUMNS = 28, GAP = 2, MANY_BROKERS = 8 };
+enum { RACK_COLUMNS_MAX = 16, PATH_COLUMNS = 28, GAP = 2 };
 
 struct broker_table {
 	struct view *view;
@@ -120,12 +120,17 @@ static void put_titles(const struct broker_table *tb)
 	page_wide_cell(&tb->view->page, "", line);
 }
 
+static bool is_found(const struct view *view, const struct broker *br)
+{
+	return plan_broker_matches(view->cl, br->id, view->qu.text);
+}
+
 static bool are_all_checked(const struct broker_table *tb, enum goal_field set)
 {
 	for (size_t i = 0; i < tb->view->cl->n_brokers; i++) {
 		const struct broker *br = tb->view->cl->brokers[i];
 
-		if (!goal_form_barrier(tb->gf, set, br) &&
+		if (is_found(tb->view, br) && !goal_form_barrier(tb->gf, set, br) &&
 			!goal_form_is_checked(tb->gf, set, br->id))
 			return false;
 	}
@@ -222,16 +227,28 @@ static void put_broker(const struct broker_table *tb, const struct broker *br)
 void goal_put_brokers(struct view *view)
 {
 	struct broker_table tb = table_of(view);
+	struct page *pg = &view->page;
+	size_t n_found = 0;
 
+	for (size_t i = 0; i < view->cl->n_brokers; i++)
+		n_found += is_found(view, view->cl->brokers[i]);
+	pg->tb.heading = pg->n_rows;
 	put_titles(&tb);
-	if (view->cl->n_brokers >= MANY_BROKERS) {
+	if (n_found == 0) {
+		page_wide_row(pg, "No broker has this id, rack or host.", CELL_DEGRADED);
+	} else if (view->cl->n_brokers >= MANY_BROKERS) {
+		const char *count =
+			view->qu.text[0] ? arena_printf(tb.ar, "%zu found", n_found) : "";
 		struct cell line = begin_line(&tb, "all", "", "");
 
-		append_boxes(&tb, &line, "all brokers", NULL);
-		page_wide_cell(&view->page, "all brokers", line);
+		append_boxes(&tb, &line, GOAL_ROW_ALL, NULL);
+		cell_printf(&line, tb.ar, CELL_DIM, "%s", count);
+		page_wide_cell(pg, GOAL_ROW_ALL, line);
 	}
 	for (size_t i = 0; i < view->cl->n_brokers; i++)
-		put_broker(&tb, view->cl->brokers[i]);
+		if (is_found(view, view->cl->brokers[i]))
+			put_broker(&tb, view->cl->brokers[i]);
+	pg->tb.heading_end = pg->n_rows;
 }
 
 /* ---- log dirs ---- */
@@ -258,6 +275,22 @@ static const char *dir_size_text(
 	return arena_strdup(ar, UNITS_BYTES(dir->size_bytes));
 }
 
+static const char *path_text(const struct view *view, const struct disks *ds, const char *path)
+{
+	const char **paths = arena_alloc(view->page.text, ds->n_dirs * sizeof(*paths));
+	struct strset others = { 0 };
+	struct names names = view_names(view);
+
+	for (size_t i = 0; i < ds->n_dirs; i++)
+		paths[i] = ds->dirs[i].path;
+	strset_fill(&others, paths, ds->n_dirs);
+	names.others = &others;
+	const char *text = names_pad(names, path, PATH_COLUMNS, view->page.text);
+
+	strset_fini(&others);
+	return text;
+}
+
 static void put_dir(struct view *view, const struct broker *br, size_t at)
 {
 	const struct disk_dir *dir = &br->disks->dirs[at];
@@ -273,7 +306,7 @@ static void put_dir(struct view *view, const struct broker *br, size_t at)
 	cell_printf(&line, ar, CELL_NORMAL, "%-*s ", view->type->label_columns,
 		at == 0 ? "Log dir" : "");
 	form_append(view, &line, box);
-	cell_printf(&line, ar, CELL_NORMAL, " %s ", form_fit(view, dir->path, PATH_COLUMNS));
+	cell_printf(&line, ar, CELL_NORMAL, " %s ", path_text(view, br->disks, dir->path));
 	if (dir->error)
 		cell_printf(&line, ar, CELL_WRONG, "%s", disk_dir_word(dir));
 	else

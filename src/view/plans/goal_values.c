@@ -13,6 +13,7 @@ static const char *const names[GOAL_TEXTS_END] = {
 	[TEXT_AMOUNT] = "amount",
 	[TEXT_TOPICS] = "topics",
 	[TEXT_EXCEPT] = "except",
+	[TEXT_AVOIDED_DIRS] = "avoided_dirs",
 	[TEXT_REPLICAS] = "replicas",
 	[TEXT_TOLERANCE] = "tolerance",
 	[TEXT_MAX_BYTES] = "max_bytes",
@@ -47,7 +48,7 @@ void goal_values_write(const struct goal_form *gf, struct strbuf *out)
 		json_put(object, names[id],
 			value_to_json(value_ids(gf->sets[id].v, gf->sets[id].n)));
 	for (enum goal_field id = TEXT_AMOUNT; id < GOAL_TEXTS_END; id++)
-		json_put(object, names[id], json_text(gf->texts[id].typed));
+		json_put(object, names[id], json_text(gf->texts[id].typed.s));
 	if (goal_form_has_selection(gf))
 		put_selection(object, &gf->scope);
 	json_write(out, object);
@@ -99,8 +100,7 @@ static void read_values(struct goal_form *gf, const json_t *object)
 			ids_add(&gf->sets[id], number_of(json_array_get(brokers, i)));
 	}
 	for (enum goal_field id = TEXT_AMOUNT; id < GOAL_TEXTS_END; id++)
-		str_printf(gf->texts[id].typed, FORM_TEXT_MAX, "%s",
-			text_of(json_object_get(object, names[id])));
+		goal_form_type(gf, id, text_of(json_object_get(object, names[id])));
 	read_selection(gf, json_object_get(object, "selected_topics"),
 		json_object_get(object, "selected_replicas"));
 }

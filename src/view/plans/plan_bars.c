@@ -9,6 +9,7 @@
 
 #include "base/utf8.h"
 #include "view/plans/plan_form.h"
+#include "view/text/disk_text.h"
 
 enum { NUMBER_COLUMNS = 6, FIGURES_COLUMNS = 2 * NUMBER_COLUMNS + 7, BLOCK_LINES_LEAST = 8 };
 enum { DIR_COLUMNS_MAX = 13 };
@@ -197,6 +198,15 @@ const char *plan_amount_text(const struct view *view, enum measure measure, int6
 	return units_bytes_short(arena_alloc(view->page.text, UNITS_TEXT_MAX), amount);
 }
 
+static const char *dir_text(const struct view *view, const struct bar_row *row, int columns)
+{
+	const struct disks *ds = plan_disks_of(view->cl, row->bar.id);
+
+	return form_fit(view,
+		disk_label_cut(ds, row->dir, (size_t)columns, view->is_ascii, view->page.text),
+		columns);
+}
+
 static void put_block(struct view *view, struct bar_block *block, int lines)
 {
 	struct page *pg = &view->page;
@@ -224,7 +234,7 @@ static void put_block(struct view *view, struct bar_block *block, int lines)
 			bar->id, is_down ? '!' : ' ');
 		if (block->dir_columns > 0)
 			cell_printf(&row, pg->text, CELL_NORMAL, "%s ",
-				form_fit(view, block->v[i].dir, block->dir_columns - 1));
+				dir_text(view, &block->v[i], block->dir_columns - 1));
 		cell_append(&row, pg->text, bar_cell(bar, block->highest, columns, pg->text));
 		cell_printf(&row, pg->text, CELL_NORMAL, " %*s", NUMBER_COLUMNS,
 			plan_amount_text(view, block->measure, bar->before));

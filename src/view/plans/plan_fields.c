@@ -142,7 +142,8 @@ static bool is_leaving(const struct plan_entry *entry, int32_t broker, const cha
 	return entry && (!plan_entry_has(entry, broker) || (new_dir && !str_same(new_dir, dir)));
 }
 
-const char *plan_places_text(const struct item *it, bool only_leaving)
+/* "1:d1 3:d2": the brokers and log dirs of the replicas that move. */
+static const char *sources_text(const struct item *it)
 {
 	int32_t ids[REPLICAS_MAX];
 	size_t n = replicas_of(it, NOW, ids);
@@ -154,7 +155,7 @@ const char *plan_places_text(const struct item *it, bool only_leaving)
 			cluster_disk_replica(it->cl, ids[i], it->tp->name, it->pt->id, false, NULL);
 		const char *dir = dr ? br->disks->dirs[dr->dir].path : NULL;
 
-		if (!only_leaving || is_leaving(it->of, ids[i], dir))
+		if (is_leaving(it->of, ids[i], dir))
 			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", ids[i],
 				dr ? disk_dir_label(br->disks, dr->dir, it->ar) : "?");
 	}
@@ -163,7 +164,7 @@ const char *plan_places_text(const struct item *it, bool only_leaving)
 
 static struct value get_sources(const struct item *it)
 {
-	const char *text = plan_places_text(it, true);
+	const char *text = sources_text(it);
 
 	return *text ? value_text(text) : value_none(true);
 }
@@ -240,8 +241,6 @@ static struct value get_finding(const struct item *it)
 		return value_ranked(SEVERITY_INFO, CELL_BUSY, "moving as planned");
 	if (it->of && it->form != FORM_ORDER)
 		plan_check_entry(checked->ck, checked->at, put_first_finding, &sb);
-	if (sb.len == 0 && has_pin(it))
-		strbuf_put(&sb, "* pinned");
 	return value_ranked(severity, styles[severity], strbuf_to_arena(&sb, it->ar));
 }
 
@@ -303,22 +302,34 @@ static struct value get_size(const struct item *it)
 	{ is_outdated, .word = "outdated", "was reassigned since the plan was made" }
 /* clang-format on */
 
-const struct field plan_fields[] = {
-	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12, .max = 60, .json = "topic" },
-	{ get_partition, "PART", "partition", FIELD_APART, .min = 4, .json = "partition" },
-	{ get_replicas, "NOW", "now", .arg = NOW, .min = 6, .json = "replicas" },
-	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .json = "target_replicas" },
-	{ get_sources, "FROM", "from", FIELD_BY_TEXT, .min = 5, .need = 2 },
-	{ get_new_dirs, "LOG DIRS", "dirs", FIELD_GROWS | FIELD_BY_TEXT, .min = 8, .max = 40,
-		.need = 3, .json = "target_log_dirs" },
-	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 4, .json = "bytes_to_copy" },
+/* The columns after FINDING are shown only while the rows are sorted by them. */
+const struct field list_fields[] = {
+	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12 },
+	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4 },
+	{ get_note, "NOTE", "note", FIELD_BIG_FIRST, .min = 5 },
+	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 1 },
+	{ slots_get_cells, "REPLICAS", "replicas", .min = 9 },
 	{ get_finding, "FINDING", "finding", FIELD_GROWS | FIELD_BIG_FIRST, .min = 14, .max = 100,
-		.need = 1 },
+		.need = 2 },
+	{ get_replicas, "NOW", "now", .arg = NOW, .min = 6, .need = NEED_NEVER },
+	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .need = NEED_NEVER },
+	{ get_sources, "FROM", "from", FIELD_BY_TEXT, .min = 12, .need = NEED_NEVER },
+	{ get_new_dirs, "LOG DIRS", "dirs", FIELD_BY_TEXT, .min = 12, .need = NEED_NEVER },
+	FILTER_WORDS,
+	{ 0 },
+};
+
+const struct field plan_fields[] = {
+	{ get_topic, "TOPIC", .json = "topic" },
+	{ get_partition, "PART", .flags = FIELD_RIGHT, .json = "partition" },
+	{ get_replicas, "NOW", .arg = NOW, .json = "replicas" },
+	{ get_replicas, "NEW", .arg = NEW, .json = "target_replicas" },
+	{ get_new_dirs, "LOG DIRS", .json = "target_log_dirs" },
+	{ get_bytes, "COPY", .flags = FIELD_AMOUNT, .json = "bytes_to_copy" },
 	{ get_present_dirs, .json = "log_dirs" },
 	{ get_difference, .arg = NEW, .json = "adding" },
 	{ get_difference, .arg = NOW, .json = "removing" },
 	{ get_change, .json = "change" },
-	FILTER_WORDS,
 	{ 0 },
 };
 
@@ -330,7 +341,7 @@ const struct field plan_fields[] = {
 
 const struct field matrix_fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12 },
-	{ get_partition, "PART", "partition", FIELD_APART, .min = 4 },
+	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4 },
 	{ get_note, "NOTE", "finding", FIELD_BIG_FIRST, .min = 5 },
 	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 1 },
 	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .need = NEED_NEVER },

@@ -22,7 +22,7 @@ enum {
 void plan_form_init(
 	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings)
 {
-	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings } };
+	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings, .is_in_form = true } };
 	form->options = *settings;
 	form->selected = map_new();
 	goal_form_init(&form->goal);
@@ -374,9 +374,8 @@ bool plan_describe_step(struct view *view, int step)
 		return false;
 	totals = plan_check_totals(form->ed->check);
 	str_printf(tb->sort_text, sizeof(tb->sort_text), "%s, %s",
-		table_cut(&(struct column){ .is_name = true }, form->name,
-			view->page.width < 104 ? 16 : PLAN_NAME_MAX, 0, false,
-			arena_alloc(view->page.text, TABLE_CUT_MAX)),
+		names_cut(view_names(view), form->name, view->page.width < 104 ? 16 : PLAN_NAME_MAX,
+			view->page.text),
 		form->is_saved ? "saved" : "not saved");
 	if (phase != PLAN_NOT_RUNNING)
 		view_line(view, form->progress.n_errors > 0 ? CELL_WRONG : CELL_NORMAL, "%s",

@@ -41,6 +41,14 @@ const char *plan_dir_label(
 	return dir ? disk_dir_label(ds, (size_t)(dir - ds->dirs), ar) : path;
 }
 
+const char *plan_dir_cut(
+	const struct view *view, int32_t broker, const char *path, size_t columns, struct arena *ar)
+{
+	const char *label = plan_dir_label(view->cl, broker, path, ar);
+
+	return disk_label_cut(plan_disks_of(view->cl, broker), label, columns, view->is_ascii, ar);
+}
+
 const char *plan_dirs_text(
 	const struct cluster *cl, const struct plan_entry *entry, struct arena *ar)
 {
@@ -191,6 +199,33 @@ bool plan_input_dirs(struct plan_editor *ed, struct plan_key key, const char *te
 	return true;
 }
 
+bool plan_input_avoided_dirs(
+	struct goal *goal, const struct cluster *cl, const char *text, struct err *err)
+{
+	goal->excluded_dirs =
+		arena_alloc(goal->ar, (strlen(text) / 2 + 1) * sizeof(*goal->excluded_dirs));
+	while (*(text += strspn(text, ", "))) {
+		const char *word = arena_strndup(goal->ar, text, dir_length(text));
+		size_t colon = strcspn(word, ":");
+		int32_t id = str_number(word, colon);
+		const struct disks *ds = plan_disks_of(cl, id);
+
+		if (!word[colon] || !word[colon + 1] || id < 0)
+			return err_set(
+				err, ERR_USAGE, "Type a broker, a colon and a log dir: 3:d1");
+		const char *path = path_of(ds, word + colon + 1, goal->ar);
+
+		if (!ds || !path || !disks_dir(ds, path))
+			return err_set(err, ERR_USAGE,
+				"Broker %d has not reported a log dir \"%s\".", id,
+				word + colon + 1);
+		goal->excluded_dirs[goal->n_excluded_dirs++] =
+			(struct goal_dir){ .broker = id, .path = arena_strdup(goal->ar, path) };
+		text += strlen(word);
+	}
+	return true;
+}
+
 /* Returns what follows the number, and the blanks around it. */
 static const char *unit_of(const char *text)
 {
@@ -234,6 +269,48 @@ bool plan_input_throttle(struct plan_settings *settings, const char *text, struc
 	settings->throttle = rate;
 	settings->within = time;
 	return true;
+}
+
+/* ---- finding brokers ---- */
+
+/* A whole id finds no other broker, although 1 begins 10. */
+static bool has_word(const struct cluster *cl, int32_t id, const char *word)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+	int32_t number = str_number(word, strlen(word));
+	char id_text[UNITS_TEXT_MAX];
+
+	if (number >= 0 && cluster_broker_find(cl, number))
+		return id == number;
+	str_printf(id_text, sizeof(id_text), "%d", id);
+	if (number >= 0)
+		return str_starts(id_text, word);
+	if (plan_rack(br) && str_casefind(plan_rack(br), word))
+		return true;
+	const struct endpoint *address =
+		br && br->has_info ? broker_main_endpoint(&br->info) : NULL;
+
+	return address && address->host && str_casefind(address->host, word);
+}
+
+bool plan_broker_matches(const struct cluster *cl, int32_t id, const char *typed)
+{
+	char *copy = mem_strdup(typed), *words = copy;
+	bool has_only_ids = typed[strspn(typed, "0123456789, ")] == '\0';
+	bool matches = true;
+
+	while (words && matches) {
+		char *alternatives = strsep(&words, has_only_ids ? "" : " ");
+
+		matches = alternatives[strspn(alternatives, ", ")] == '\0';
+		while (alternatives && !matches) {
+			const char *word = strsep(&alternatives, ", ");
+
+			matches = *word && has_word(cl, id, word);
+		}
+	}
+	mem_free(&copy);
+	return matches;
 }
 
 /* ---- completing ---- */
@@ -283,15 +360,17 @@ static struct completions complete_at(const struct cluster *cl, enum plan_input 
 		offer(&out, text, cl->topics[i]->name);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
+		bool may_repeat = input == INPUT_DIRS && !entry;
 
-		if (is_named(text, out.start, br->id, input == INPUT_DIRS))
+		if (!may_repeat && is_named(text, out.start, br->id, input == INPUT_DIRS))
 			continue;
 		if (input == INPUT_BROKERS || (input == INPUT_TARGETS && br->up))
 			offer(&out, text, arena_printf(ar, "%d", br->id));
 		for (size_t k = 0; br->disks && k < br->disks->n_dirs; k++) {
 			const struct disk_dir *dir = &br->disks->dirs[k];
 
-			if (input == INPUT_DIRS && !dir->error && plan_entry_has(entry, br->id))
+			if (input == INPUT_DIRS && !dir->error &&
+				(!entry || plan_entry_has(entry, br->id)))
 				offer(&out, text,
 					arena_printf(ar, "%d:%s", br->id,
 						disk_dir_label(br->disks, k, ar)));

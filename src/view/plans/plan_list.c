@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 2 of a plan: its partitions as a list, and as a matrix with a column per broker. */
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/array.h"
 #include "view/plans/plan_fields.h"
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"
 
-enum { TOPIC_COLUMNS = 18, IDS_COLUMNS = 24, WIDE_DIRS_COLUMNS = 40, NARROW = 100, WIDE = 120 };
+enum { TOPIC_COLUMNS = 30, TOPIC_COLUMNS_MIN = 26, IDS_COLUMNS = 24, NARROW = 100 };
+enum { COPY_COLUMNS = 9, ERROR_COLUMNS = 34 };
 
 /* A row names its partition, so that it survives edits and changes of the cluster. */
 struct plan_row {
@@ -21,8 +23,10 @@ struct plan_rows {
 	size_t n, cap;
 	struct arena *names;
 	uint64_t gen, version;
-	bool searches_partition;
+	bool searches_partition, searches_cells;
 	size_t topic_columns, partition_columns, ids_columns;
+	struct slot_room slots;
+	size_t leader_columns;
 	struct matrix_columns matrix;
 };
 
@@ -85,6 +89,7 @@ static void add_entry(struct plan_rows *rows, const struct plan_form *form, size
 		return;
 	add_row(rows, entry->topic, entry->partition, at);
 	measure_ids(rows, entry->replicas, entry->n_replicas);
+	slot_room_widen(&rows->slots, entry);
 }
 
 /* Merges the topic's partitions with the entries from `at` on. Returns the next entry. */
@@ -100,8 +105,12 @@ static size_t add_topic(
 			add_entry(rows, form, at++);
 		bool has_entry = at < plan->n && plan_entry_cmp(&plan->v[at], &key) == 0;
 
-		if (!has_entry && is_shown_unchanged(form, &key))
-			add_row(rows, key.topic, key.partition, at);
+		if (has_entry || !is_shown_unchanged(form, &key))
+			continue;
+		add_row(rows, key.topic, key.partition, at);
+		key.replicas = tp->parts[i].ids;
+		key.n_replicas = tp->parts[i].n_replicas;
+		slot_room_widen(&rows->slots, &key);
 	}
 	return at;
 }
@@ -120,6 +129,29 @@ static bool may_name_partition(const struct query *qu)
 	return false;
 }
 
+static bool names_cell(const struct view *view, const char *word)
+{
+	if (cluster_broker_find(view->cl, str_number(word, strlen(word))))
+		return true;
+	for (size_t i = 0; i < view->cl->n_brokers; i++) {
+		const struct disks *ds = view->cl->brokers[i]->disks;
+
+		for (size_t k = 0; ds && k < ds->n_dirs; k++)
+			if (str_same(disk_dir_label(ds, k, view->page.text), word))
+				return true;
+	}
+	return false;
+}
+
+/* Only a whole broker id or the label of a log dir is worth the search of all cells. */
+static bool may_name_cell(const struct view *view)
+{
+	for (size_t i = 0; i < view->qu.n_words; i++)
+		if (names_cell(view, view->qu.words[i].text))
+			return true;
+	return false;
+}
+
 static size_t count(struct view *view)
 {
 	const struct plan_form *form = view->world->form;
@@ -127,11 +159,13 @@ static size_t count(struct view *view)
 	size_t at = 0;
 
 	rows->searches_partition = may_name_partition(&view->qu);
+	rows->searches_cells = may_name_cell(view);
 	if (rows->gen == form->rows_gen && rows->version == form->version)
 		return rows->n;
 	rows->gen = form->rows_gen;
 	rows->version = form->version;
 	rows->n = 0;
+	rows->slots = slot_room_of(view);
 	arena_clear(rows->names);
 	for (size_t i = 0; i < view->cl->n_topics; i++) {
 		const struct topic *tp = view->cl->topics[i];
@@ -194,12 +228,19 @@ static const char *key_text(const struct item *it)
 static const char *search_text(const struct item *it)
 {
 	const struct plan_rows *rows = it->view->state;
+	const struct plan_entry *entry = it->of;
 
+	if (rows->searches_cells && entry)
+		return arena_printf(it->ar, "%s %s %s %s", key_text(it),
+			ids_text(entry->from, entry->n_from, it->ar),
+			ids_text(entry->replicas, entry->n_replicas, it->ar),
+			plan_dirs_text(it->cl, entry, it->ar));
 	return rows->searches_partition ? key_text(it) : row_of(it)->topic;
 }
 
 /* ---- the columns. The engine doesn't measure them, because that would slow the filter. ---- */
 
+/* Returns the columns that it takes, with the gap after it. */
 static size_t fit_column(struct view *view, const char *name, size_t columns, size_t most)
 {
 	struct column *col = view_column_at(view, view_column(view->type, name));
@@ -207,70 +248,84 @@ static size_t fit_column(struct view *view, const char *name, size_t columns, si
 	if (columns > col->min)
 		col->min = (uint16_t)(columns < most ? columns : most);
 	col->max = col->min;
-	return col->min + 1u;
+	return col->min + 1u + col->right;
 }
 
-/* Returns the width of the columns that list and matrix share. */
+static size_t fit_topic(struct view *view, size_t most)
+{
+	const struct plan_rows *rows = view->state;
+	struct column *col = view_column_at(view, view_column(view->type, "topic"));
+	size_t used = fit_column(view, "topic", rows->topic_columns, most);
+
+	col->widest = (uint16_t)MIN(rows->topic_columns, UINT16_MAX);
+	col->max = MAX(col->widest, col->min);
+	return used;
+}
+
+/* Returns the columns that the cursor's mark and the partition's number take. */
 static size_t describe_rows(struct view *view)
 {
 	const struct plan_editor *ed = view->world->form->ed;
 	const struct plan_entry *last =
 		ed->last.topic ? plan_find(ed->plan, ed->last.topic, ed->last.partition) : NULL;
 	struct plan_rows *rows = view->state;
-	size_t spare = view->page.width > 80 ? (size_t)(view->page.width - 80) : 0;
 
+	plan_describe_step(view, 2);
 	view_empty(view,
 		"No partition changes. {Check} to see the findings, or {all} to show all "
 		"partitions.");
 	if (plan_form_has_started(view->world->form))
 		view_empty(view, "No partition is left to move. {All} to show all partitions.");
-	if (last)
+	if (last) {
 		measure_ids(rows, last->replicas, last->n_replicas);
-	return fit_column(view, "topic", rows->topic_columns, TOPIC_COLUMNS + spare / 2) +
-		fit_column(view, "partition", rows->partition_columns + 1, IDS_COLUMNS);
-}
-
-/* Room for one replica, and on a wide screen for two. */
-static size_t from_columns(struct view *view)
-{
-	size_t columns = 0;
-
-	for (size_t i = 0; i < view->cl->n_brokers; i++) {
-		const struct broker *br = view->cl->brokers[i];
-
-		widen(&columns,
-			table_number_columns(br->id) + 1 +
-				disks_label_columns(br->disks, view->page.text));
+		slot_room_widen(&rows->slots, last);
 	}
-	return view->page.width < WIDE ? columns : 2 * columns + 1;
+	return 1 + fit_column(view, "partition", rows->partition_columns, IDS_COLUMNS);
 }
 
-/* FROM gives way first, because the footer also shows where the replicas are. */
-static void make_room_for_errors(struct view *view)
+static size_t spare_columns(const struct view *view, size_t used)
 {
-	const struct cluster *cl = view->cl;
-	int32_t highest_id = cl->n_brokers > 0 ? cl->brokers[cl->n_brokers - 1]->id : 0;
-	struct column *finding = view_column_at(view, view_column(view->type, "finding"));
-	struct column *from = view_column_at(view, view_column(view->type, "from"));
-
-	finding->min = strlen("error: broker  twice") + table_number_columns(highest_id);
-	if (!view_is_sorted_by(view, "from"))
-		from->need = NEED_NEVER - 1;
+	return (size_t)view->page.width > used ? (size_t)view->page.width - used : 0;
 }
 
+/* The cells come before the name, but leave it enough room to differ from other names. */
 static void describe_list(struct view *view)
 {
-	const struct plan_rows *rows = view->state;
-	bool has_errors = plan_describe_step(view, 2);
+	struct plan_rows *rows = view->state;
+	size_t used = describe_rows(view) + fit_column(view, "note", 0, 0) + 1;
+	size_t room = spare_columns(view, used + 1);
+	size_t name = MIN(rows->topic_columns, view_name_room(view, TOPIC_COLUMNS));
+	size_t leader = MAX(rows->slots.first, strlen(" LEADER "));
+	size_t aligned = rows->slots.all + leader - (strlen("[]") + rows->slots.id);
+	struct column *cells = view_column_at(view, view_column(view->type, "replicas"));
+	bool has_errors = plan_check_totals(view->world->form->ed->check).n_errors > 0;
 
-	describe_rows(view);
-	if (has_errors)
-		make_room_for_errors(view);
+	rows->leader_columns = 0;
+	if (name + aligned + COPY_COLUMNS + (has_errors ? ERROR_COLUMNS : 0) <= room) {
+		rows->leader_columns = leader;
+		cells->heading = arena_printf(
+			view->page.text, " %-*sREPLICAS", (int)rows->leader_columns, "LEADER");
+	} else {
+		cells->heading = " REPLICAS";
+		aligned = rows->slots.all;
+	}
+	if (name + aligned > room)
+		name = MIN(name, MAX(spare_columns(view, used + 1 + aligned), TOPIC_COLUMNS_MIN));
+	used += fit_topic(view, name);
+	fit_column(view, "replicas", MAX(aligned, strlen(cells->heading)),
+		MAX(spare_columns(view, used), cells->min));
 	fit_column(view, "new", rows->ids_columns, IDS_COLUMNS);
 	fit_column(view, "now", rows->ids_columns, IDS_COLUMNS);
-	fit_column(view, "from", from_columns(view), (size_t)view->page.width / 8);
-	fit_column(view, "dirs", view->page.width < WIDE ? 0 : (size_t)view->page.width / 6,
-		WIDE_DIRS_COLUMNS);
+}
+
+size_t slots_leader_columns(const struct view *view)
+{
+	return ((const struct plan_rows *)view->state)->leader_columns;
+}
+
+bool matrix_shows_all(const struct view *view)
+{
+	return view_table(view)->n_cols - MATRIX_FIRST_BROKER == matrix_columns_of(view)->order.n;
 }
 
 const struct matrix_columns *matrix_columns_of(const struct view *view)
@@ -282,10 +337,9 @@ const struct matrix_columns *matrix_columns_of(const struct view *view)
 static void describe_matrix(struct view *view)
 {
 	struct plan_rows *rows = view->state;
+	size_t used = describe_rows(view) + fit_column(view, "finding", 0, 0);
 
-	plan_describe_step(view, 2);
-	size_t used = 1 + describe_rows(view) + fit_column(view, "finding", 0, 0);
-
+	used += fit_topic(view, view_name_room(view, TOPIC_COLUMNS_MIN));
 	if (view->page.width > NARROW || view_is_sorted_by(view, "copy"))
 		used += fit_column(view, "copy", 0, 0);
 	if (view_is_sorted_by(view, "new"))
@@ -300,7 +354,7 @@ static void describe_matrix(struct view *view)
 	.count = count, .load = load, .key = key_of, .search_text = search_text, \
 	.order_text = "by topic", .tie_text = "topic", .needs = plan_check_needs
 
-const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = plan_fields,
+const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = list_fields,
 	.side = &plan_bars };
 const struct view_type plan_matrix = { PLAN_ROWS, .describe = describe_matrix,
 	.fields = matrix_fields, .side = &plan_bars };

@@ -7,7 +7,7 @@
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"
 
-enum { ROLE_COLUMNS = sizeof("[+R]") - 1, DIR_COLUMNS_MAX = 6, RACK_COLUMNS_MAX = 6 };
+enum { ROLE_COLUMNS = sizeof("[+R]") - 1, DIR_COLUMNS_MAX = 8, RACK_COLUMNS_MAX = 6 };
 
 /* ---- the cursor ---- */
 
@@ -35,36 +35,60 @@ static int rank_of(struct plan_cell cell)
 	return cell.leads ? LEADS : KEPT;
 }
 
-bool matrix_cursor_go(
-	struct matrix_cursor *cursor, const struct plan_editor *ed, struct plan_key row)
+static void list_row_brokers(struct matrix_cursor *cursor, struct plan_slots slots)
 {
-	struct ids *brokers = &cursor->row_brokers;
+	ids_fini(&cursor->row_brokers);
+	for (size_t i = 0; i < slots.n; i++) {
+		if (slots.v[i].from != BROKER_NONE)
+			ids_add(&cursor->row_brokers, slots.v[i].from);
+		if (slots.v[i].to != BROKER_NONE)
+			ids_add(&cursor->row_brokers, slots.v[i].to);
+	}
+	ids_sort(&cursor->row_brokers);
+}
+
+static void go_to_change(
+	struct matrix_cursor *cursor, const struct plan_editor *ed, struct plan_slots slots)
+{
 	int best = -1;
 
-	if (str_same(matrix_cursor_row(cursor).topic, row.topic) &&
-		cursor->partition == row.partition)
-		return false;
-	str_printf(cursor->topic, sizeof(cursor->topic), "%s", row.topic ? row.topic : "");
-	cursor->partition = row.partition;
-	ids_fini(brokers);
-	if (!row.topic)
-		return true;
-	const struct partition *pt = cluster_partition_find(ed->cl, row.topic, row.partition);
-	const struct plan_entry *entry = plan_find(ed->plan, row.topic, row.partition);
-
-	for (size_t i = 0; pt && i < pt->n_replicas; i++)
-		ids_add(brokers, pt->ids[i]);
-	for (size_t i = 0; entry && i < entry->n_replicas; i++)
-		ids_add(brokers, entry->replicas[i]);
-	ids_sort(brokers);
-	for (uint32_t i = 0; i < brokers->n && !cursor->is_steered; i++) {
-		int rank = rank_of(plan_cell_of(ed->cl, row.topic, pt, entry, brokers->v[i]));
+	for (size_t i = 0; i < slots.n; i++) {
+		int32_t broker = plan_slot_broker(slots.v[i]);
+		int rank = rank_of(plan_cell_at(ed, matrix_cursor_row(cursor), broker));
 
 		if (rank > best)
-			cursor->broker = brokers->v[i];
+			cursor->broker = broker;
 		best = MAX(best, rank);
 	}
-	return true;
+}
+
+bool matrix_cursor_go(struct matrix_cursor *cursor, const struct plan_editor *ed,
+	struct plan_key row, bool is_list)
+{
+	bool is_new_row = !str_same(matrix_cursor_row(cursor).topic, row.topic) ||
+		cursor->partition != row.partition;
+	struct plan_slots slots = { .n = 0 };
+	int32_t before = cursor->broker;
+
+	if (!is_new_row && (!is_list || !row.topic))
+		return false;
+	struct arena *ar = arena_new(0);
+
+	if (row.topic)
+		slots = plan_slots_at(ed, row, ar);
+	if (is_new_row) {
+		str_printf(cursor->topic, sizeof(cursor->topic), "%s", row.topic ? row.topic : "");
+		cursor->partition = row.partition;
+		list_row_brokers(cursor, slots);
+	}
+	size_t at = plan_slots_find(slots, cursor->broker);
+
+	if ((is_new_row && !cursor->is_steered) || (is_list && at == slots.n))
+		go_to_change(cursor, ed, slots);
+	else if (is_list)
+		cursor->broker = plan_slot_broker(slots.v[at]);
+	arena_free(&ar);
+	return is_new_row || cursor->broker != before;
 }
 
 /* ---- the cells ---- */
@@ -135,8 +159,8 @@ struct value matrix_get_cell(const struct item *it)
 	if (changes_dir(cell)) {
 		role.style = CELL_GOOD;
 		strbuf_putc(&text, cell.is_present ? '>' : ' ');
-		utf8_shorten(&text, plan_dir_label(it->cl, broker, cell.dir, it->ar),
-			DIR_COLUMNS_MAX, 0, it->view->is_ascii);
+		strbuf_put(
+			&text, plan_dir_cut(it->view, broker, cell.dir, DIR_COLUMNS_MAX, it->ar));
 	}
 	if (has_mark)
 		return value_cell(it, rank_of(cell), marked_cell(it, role.style, text.s));

@@ -2,6 +2,7 @@
 /* Step 3 of a plan: the settings of its run, the forecast, the findings and the confirmation. */
 #include <string.h>
 
+#include "base/utf8.h"
 #include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "view/changes/batch_command.h"
@@ -9,7 +10,7 @@
 #include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"
 
-enum { CURSOR_COLUMNS = 2, COUNT_COLUMNS = 8 };
+enum { CURSOR_COLUMNS = 2, COUNT_COLUMNS = 8, GOAL_COLUMNS = 300 };
 
 /* In view->kept. Making these reads the whole plan, so a new second doesn't. */
 struct start_state {
@@ -178,9 +179,10 @@ static void put_goals(struct page *pg, struct plan_goal goals)
 {
 	while (goals.n > 0) {
 		const struct goal_job *job = goal_job_of(goals.v->kind, goals.v->by_traffic);
+		SCOPED_STRBUF(text); /* it may list a thousand topics */
 
-		page_printf(pg, "Goal", CELL_NORMAL, "%s (%s)", job->title,
-			plan_goal_first_text(&goals, pg->text));
+		utf8_clip(&text, plan_goal_first_text(&goals, pg->text), GOAL_COLUMNS, false);
+		page_printf(pg, "Goal", CELL_NORMAL, "%s (%s)", job->title, text.s);
 		goals = plan_goal_read(goals.later, pg->text);
 	}
 	if (goals.text) /* of an undo, or from another program */

@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/shorten.h"
+#include "base/str.h"
+#include "base/strset.h"
 #include "base/utf8.h"
 
 enum { PER_MILLE = 1000, PERCENT = 100 };
@@ -123,6 +126,25 @@ const char *disk_dir_label(const struct disks *ds, size_t dir, struct arena *ar)
 	while (from > 0 && is_shared(ds, dir, path + from, n - from))
 		from = component_before(path, from);
 	return from >= end ? arena_strdup(ar, path) : arena_strndup(ar, path + from, end - from);
+}
+
+const char *disk_label_cut(const struct disks *ds, const char *label, size_t columns, bool ascii, struct arena *ar)
+{
+	if (utf8_columns(label) <= columns)
+		return label;
+	size_t n = ds ? ds->n_dirs : 0;
+	const char **labels = arena_alloc(ar, (n + 1) * sizeof(*labels));
+	struct strset others = { 0 };
+	SCOPED_STRBUF(cut);
+
+	for (size_t i = 0; i < n; i++)
+		labels[i] = disk_dir_label(ds, i, ar);
+	strset_fill(&others, labels, n);
+	struct name_family family = name_family_of(&others);
+
+	shorten_name(&cut, label, columns, &family, ascii);
+	strset_fini(&others);
+	return strbuf_to_arena(&cut, ar);
 }
 
 size_t disks_label_columns(const struct disks *ds, struct arena *ar)

@@ -263,7 +263,7 @@ static size_t where_width(const struct item *it)
 
 static const struct field fields[] = {
 	{ partition_get_number, "PART", "partition", FIELD_RIGHT, .min = 5, .json = "partition" },
-	{ get_leader, "LEADER", "leader", FIELD_APART, .min = 6, .fit = 13, .width = leader_width,
+	{ get_leader, "LEADER", "leader", FIELD_RIGHT, .min = 6, .fit = 13, .width = leader_width,
 		.json = "leader" },
 	{ get_replicas, "REPLICAS", "replicas", FIELD_GROWS, .min = 8, .fit = LIST_FIT,
 		.max = LIST_MAX, .width = replicas_width, .json = "replicas" },

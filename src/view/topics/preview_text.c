@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/select/preview.h"
+#include "view/list/names.h"
 #include "view/list/table.h"
 #include "view/text/share_text.h"
 
@@ -92,12 +93,12 @@ static const char *from_end(const struct preview *pr, size_t i)
 }
 
 /* A name takes at most half a line, so that the one next to it is on view, too; what tells it from its neighbours stays. */
-static void put_name(struct strbuf *sb, const char *name, const char *before, const char *after, size_t width)
+static void put_name(struct strbuf *sb, const struct preview *pr, const char *name, size_t width)
 {
 	enum { LEAST = 20 };
 	size_t most = width / 2 > LEAST + 2 ? width / 2 - 2 : LEAST;
 
-	(void)utf8_shorten(sb, name, most, utf8_difference(name, before, after), false);
+	names_put((struct names){ .cl = pr->cl }, sb, name, most);
 }
 
 /* "a b c, 56 more and z" */
@@ -108,13 +109,13 @@ static void compose_ends(const struct preview *pr, size_t n_first, size_t n_last
 	strbuf_clear(sb);
 	for (size_t i = 0; i < n_first; i++) {
 		strbuf_put(sb, i > 0 ? " " : "");
-		put_name(sb, pr->first[i], i > 0 ? pr->first[i - 1] : NULL, i + 1 < pr->n_first ? pr->first[i + 1] : NULL, width);
+		put_name(sb, pr, pr->first[i], width);
 	}
 	if (more > 0)
 		strbuf_printf(sb, "%s %s more", n_last > 0 ? "," : " and", UNITS_COUNT((int64_t)more));
 	for (size_t i = n_last; i-- > 0;) {
 		strbuf_put(sb, i + 1 == n_last ? " and " : " ");
-		put_name(sb, from_end(pr, i), from_end(pr, i + 1), i > 0 ? from_end(pr, i - 1) : NULL, width);
+		put_name(sb, pr, from_end(pr, i), width);
 	}
 }
 
@@ -154,7 +155,7 @@ static void compose_stems(const struct preview *pr, size_t n, bool with_names, s
 
 		strbuf_put(sb, i > 0 ? ", " : "");
 		if (st->n == 1)
-			put_name(sb, st->first, NULL, NULL, width);
+			put_name(sb, pr, st->first, width);
 		else
 			strbuf_printf(sb, "%s begin with %.*s", UNITS_COUNT((int64_t)st->n), (int)st->len, st->first);
 		if (st->n > 1 && with_names)

@@ -86,7 +86,7 @@ static struct value get_kept_until(const struct item *it)
 #define MEMBER(name) .arg = offsetof(struct offline_row, name)
 
 static const struct field fields[] = {
-	{ get_name, "NAME", "name", FIELD_NAME | FIELD_SEARCH, .min = 8, .fit = 24, .max = 60 },
+	{ get_name, "NAME", "name", FIELD_NAME | FIELD_SEARCH, .min = 8, .fit = 30, .max = 260 },
 	{ get_count, "OFFLINE", "offline", FIELD_AMOUNT, .min = 7 },
 	{ field_text, "WAITS FOR", "waits-for", FIELD_BY_TEXT, MEMBER(waiting_for), .min = 9,
 		.fit = 16 },

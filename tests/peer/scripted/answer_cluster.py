@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Answers the reads about brokers, partitions, disks, moves and the quorum."""
+import collections
+import zlib
+
 from kafka_wire import (array, compact_array, compact_ids, compact_text, ids, pack, take, take_compact_text,
                         take_count, take_text, text)
 
 from . import errors
+from .state import Log
 
 TAILS_VERSION = 4  # of Metadata; only librdkafka sends it
 PARTITIONS_PER_PAGE = 2
@@ -168,24 +172,37 @@ def dirs(request):
     if error == errors.CLUSTER_AUTHORIZATION_FAILED:
         return pack("i", 0) + array([])
     entries = []
-    for path, role in request.cluster.brokers[request.broker].log_dirs.items():
-        topics = [] if error else stored_topics(request, wanted, is_future=role == "future")
-        entries.append(pack("h", error) + text(path) + array(topics))
+    for path, topics in stored_replicas(request, wanted).items():
+        listed = [] if error else [text(name) + array(replicas) for name, replicas in topics.items()]
+        entries.append(pack("h", error) + text(path) + array(listed))
     return pack("i", 0) + array(entries)
 
 
-def stored_topics(request, wanted, is_future):
-    topics = []
+def stored_replicas(request, wanted):
+    """By log dir and topic."""
+    roles = request.cluster.brokers[request.broker].log_dirs
+    stored = {path: collections.defaultdict(list) for path in roles}
     for name, topic in request.cluster.topics.items():
         if topic.deleted and request.cluster.ends_deletions:
             continue
-        replicas = [pack("iqq?", number, part.on(request.broker, "size"), 0, is_future)
-                    for number, part in topic.partitions.items()
-                    if request.broker in part.replicas and part.size is not None
-                    and (wanted is None or (name, number) in wanted)]
-        if replicas:
-            topics.append(text(name) + array(replicas))
-    return topics
+        for number, part in topic.partitions.items():
+            if request.broker in part.replicas and part.size is not None and (wanted is None or (name, number) in wanted):
+                for path, size, is_future in copies(roles, request.broker, part, zlib.crc32(name.encode()) + number):
+                    stored[path][name].append(pack("iqq?", number, size, 0, is_future))
+    return stored
+
+
+def copies(roles, broker, part, seed):
+    """Yields the log dir and the size of each copy of a replica, and whether it is a future one."""
+    size, log = part.on(broker, "size"), part.logs.get(broker, Log())
+    shares = [path for path, role in roles.items() if role == "share"]
+    for path, role in roles.items():
+        if role != "share":
+            yield path, size, role == "future"
+    if shares:
+        yield log.dir or shares[seed % len(shares)], size, False
+    if log.future_dir:
+        yield log.future_dir, size // 2, True
 
 
 def reassignments(request):

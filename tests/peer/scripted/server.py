@@ -2,6 +2,7 @@
 """The sockets of the scripted brokers on 127.0.0.1, with a thread for each connection.
 
 FOLDER/address gets the address of the controller, and FOLDER/ports the ports of brokers 1 to 3.
+FOLDER/map gets the value of --map-address for the brokers that advertise another address.
 """
 import contextlib
 import io
@@ -41,6 +42,9 @@ class Server:
         with store.lock:
             ports = [str(self.port_of(broker)) for broker in (1, 2, 3)]
             port = self.port_of(store.cluster().controller)
+            routes = [f"{broker.address}={HOST}:{self.port_of(number)}"
+                      for number, broker in store.cluster().brokers.items() if broker.address]
+        (store.folder / "map").write_text(",".join(routes) + "\n")
         (store.folder / "ports").write_text(" ".join(ports) + "\n")
         address = store.folder / "address.new"
         address.write_text(f"{HOST}:{port}\n")

@@ -41,7 +41,8 @@ class Broker:
     rack: str = None
     address: str = None  # the advertised HOST:PORT (default: where the broker listens)
     leads_to: int = None  # the broker that answers new connections to this broker's port
-    log_dirs: dict[str, str] = default({"/d": "current"})  # each has all replicas, as "current" or "future"
+    # Each has all replicas, as "current" or "future", or a "share" of them.
+    log_dirs: dict[str, str] = default({"/d": "current"})
     settings: dict[str, Setting] = default({})
     sees: dict = default({})  # a patch of the cluster, only for the answers of this broker
     lag: float = 0  # seconds until its cache has a change, counted from the next request to any broker
@@ -61,6 +62,8 @@ class Log:
     remote: bool = False  # only remote storage has the last batch
     start: int = None  # these two default to those of the partition
     size: int = None
+    dir: str = None  # one of the log dirs with a share (default: any of them)
+    future_dir: str = None  # has half of the replica
 
 
 @dataclass(frozen=True)

@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "base/shorten.h"
 #include "base/str.h"
 #include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
@@ -308,7 +309,7 @@ static void check_random_text(const char *s, size_t n)
 			assert_int_equal(used, plain_columns(out.s, out.len));
 			assert_true(columns < full || used == full);
 			strbuf_clear(&out);
-			used = utf8_shorten(&out, s, columns, columns % (n + 1), ascii);
+			used = shorten_name(&out, s, columns, NULL, ascii);
 			assert_is_printable(out.s, out.len, ascii);
 			assert_true(used <= columns);
 			assert_int_equal(used, plain_columns(out.s, out.len));
@@ -327,36 +328,6 @@ static void lines_break_at_blanks(void **state)
 	assert_int_equal(utf8_fit_words("\xc3\xa4\xc3\xb6 \xc3\xbc x", 4), 7); /* columns, not bytes */
 	assert_int_equal(utf8_fit_words("end  ", 9), 3);
 	assert_int_equal(utf8_fit_words("", 9), 0);
-}
-
-static const char *shortened(const char *s, size_t columns, const char *before, const char *after)
-{
-	strbuf_clear(&shown_text);
-	(void)utf8_shorten(&shown_text, s, columns, utf8_difference(s, before, after), false);
-	return shown_text.s;
-}
-
-/* Names of up to 249 characters that differ in one place, wherever that is. */
-static void shortened_names_differ_where_the_names_do(void **state)
-{
-	char a[250], b[250], short_a[256];
-
-	(void)state;
-	for (size_t n = 30; n < sizeof(a); n += 73)
-		for (size_t at = 0; at < n; at++)
-			for (size_t columns = 12; columns <= 60; columns += 8) {
-				memset(a, 'x', n);
-				a[n] = '\0';
-				memcpy(b, a, n + 1);
-				a[at] = '1';
-				b[at] = '2';
-				assert_true(strlen(shortened(a, columns, NULL, b)) < sizeof(short_a)); /* in shown_text */
-				memcpy(short_a, shown_text.s, shown_text.len + 1);
-				assert_string_not_equal(short_a, shortened(b, columns, a, NULL));
-			}
-	assert_string_equal(shortened("team12.clicks.hourly.v1", 23, NULL, NULL), "team12.clicks.hourly.v1");
-	assert_string_equal(shortened("team12.clicks.hourly.v1", 15, NULL, NULL), "team12.\u2026urly.v1");
-	assert_string_equal(shortened("team12.clicks.eu-1.hourly.aggregated", 24, "team12.clicks.eu-0.hourly.aggregated", NULL), "team12\u2026eu-1.hourl\u2026egated");
 }
 
 static void random_bytes_come_out_printable_measured_and_clipped(void **state)
@@ -419,7 +390,6 @@ UNIT_MAIN()
 		cmocka_unit_test(clipped_text_ends_with_an_ellipsis),
 		cmocka_unit_test(wide_characters_and_marks_are_not_torn),
 		cmocka_unit_test(lines_break_at_blanks),
-		cmocka_unit_test(shortened_names_differ_where_the_names_do),
 		cmocka_unit_test(random_bytes_come_out_printable_measured_and_clipped),
 		cmocka_unit_test(printable_form_is_its_own_printable_form),
 	};

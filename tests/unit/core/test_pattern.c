@@ -94,6 +94,21 @@ static void an_empty_pattern_is_refused(void **state)
 		assert_refused(empty[i], "the pattern is empty and matches nothing; all topics are \".*\"");
 }
 
+static void a_list_of_names_may_be_longer_than_a_pattern(void **state)
+{
+	SCOPED_STRBUF(typed);
+
+	for (int i = 0; i < 1000; i++)
+		strbuf_printf(&typed, "%sorders.%0100d", i > 0 ? ", " : "", i);
+	struct pattern *pn = must_make(typed.s);
+
+	strbuf_clear(&typed);
+	strbuf_printf(&typed, "orders.%0100d", 999);
+	assert_true(pattern_matches(pn, typed.s));
+	assert_false(pattern_matches(pn, "orders.0"));
+	pattern_free(&pn);
+}
+
 static void an_overlong_pattern_is_refused(void **state)
 {
 	char typed[PATTERN_MAX_BYTES + 2];
@@ -104,11 +119,11 @@ static void an_overlong_pattern_is_refused(void **state)
 	typed[PATTERN_MAX_BYTES] = '\0';
 	pn = must_make(typed);
 	pattern_free(&pn);
-	typed[PATTERN_MAX_BYTES] = 'a';
+	typed[PATTERN_MAX_BYTES] = '*';
 	typed[PATTERN_MAX_BYTES + 1] = '\0';
 	err_init(&err);
 	assert_null(pattern_new(typed, &err));
-	assert_string_equal(err.text, "a pattern of 8193 bytes, the limit is 8192");
+	assert_string_equal(err.text, "a pattern of 8193 bytes, the limit is 8192. Only a list of names may be longer");
 	assert_null(pattern_new(typed, NULL));
 }
 
@@ -385,6 +400,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_long_pattern_is_quoted_in_whole_characters),
 		cmocka_unit_test(a_pattern_is_prepared_as_kafka_does),
 		cmocka_unit_test(an_empty_pattern_is_refused),
+		cmocka_unit_test(a_list_of_names_may_be_longer_than_a_pattern),
 		cmocka_unit_test(an_overlong_pattern_is_refused),
 		cmocka_unit_test(the_whole_name_is_matched),
 		cmocka_unit_test(a_dot_is_any_character),

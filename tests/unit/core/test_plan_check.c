@@ -760,6 +760,10 @@ CLAIM(an_edit_against_a_limit_of_the_goal_is_a_warning)
 	assert_list("1,4", "", "");
 	plan->goal = plan_goal_read("to 2,4 --topic t", plan->ar);
 	assert_list("1,4", "W:goal-missed", "Broker 1 gets a replica");
+	plan->goal = plan_goal_read("rebalance --exclude-log-dirs 3:/d1,4:/d1,4:/d2", plan->ar);
+	assert_list("1,3/d1", "W:goal-missed", "log dir that the goal excludes");
+	assert_list("1,4", "W:goal-missed", "log dir that the goal excludes");
+	assert_list("1,3/d2", "", "");
 }
 
 UNIT_MAIN()

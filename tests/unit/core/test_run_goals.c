@@ -57,7 +57,7 @@ static const char *make(const char *text)
 	strset_fill(&topics, (const char *[]){ "t" }, 1);
 	goal.topics = goal.had_selection ? &topics : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ .cl = cl });
-	reversal_check(plan, &goal, cl, &list, now);
+	reversal_check(plan, &goal, &(struct plan_facts){ .cl = cl, .now = now }, &list);
 	strset_fini(&topics);
 	assert_false(plan_has_error(plan));
 	for (size_t i = 0; i < plan->n_findings; i++)
@@ -140,6 +140,8 @@ static void a_balance_that_refills_a_log_dir_is_a_warning(void **state)
 	fixture_plan_dirs(fp, 2, 0);
 	carry_out("drain-dir 3:/d1");
 	assert_warns("balance-dirs 3", "log dir /d1 of broker 3");
+	assert_warns("drain 2 --exclude-log-dirs 1:/d2", "--exclude-log-dirs 1:/d2,3:/d1.");
+	assert_string_equal(make("drain 2 --exclude-log-dirs 3:/d1"), "");
 	assert_string_equal(make("balance-dirs 2"), "");
 }
 

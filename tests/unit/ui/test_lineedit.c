@@ -188,18 +188,18 @@ static void completion_goes_as_far_as_it_is_clear(void **state)
 	struct prompt pr = { 0 };
 
 	prompt_open(&pr, PROMPT_COMMAND, "to");
-	assert_true(prompt_complete(&pr, candidates, words));
+	assert_true(prompt_complete(&pr, 0, candidates, words));
 	assert_string_equal(pr.le.text, "topic");
 	assert_string_equal(pr.note, "topic topics");
 	prompt_open(&pr, PROMPT_COMMAND, "b");
-	assert_true(prompt_complete(&pr, candidates, words));
+	assert_true(prompt_complete(&pr, 0, candidates, words));
 	assert_string_equal(pr.le.text, "brokers");
 	assert_string_equal(pr.note, "");
 	prompt_open(&pr, PROMPT_COMMAND, "t");
-	assert_false(prompt_complete(&pr, candidates, words)); /* ü and ä share their first byte */
+	assert_false(prompt_complete(&pr, 0, candidates, words)); /* ü and ä share their first byte */
 	assert_string_equal(pr.le.text, "t");
 	prompt_open(&pr, PROMPT_COMMAND, "zzz");
-	assert_false(prompt_complete(&pr, candidates, words));
+	assert_false(prompt_complete(&pr, 0, candidates, words));
 	assert_string_equal(pr.note, "no match");
 	prompt_fini(&pr);
 }

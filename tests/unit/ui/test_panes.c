@@ -189,7 +189,7 @@ static void details_are_beside_a_long_list_and_below_a_wide_one(void **state)
 {
 	show(&topics);
 	assert_string_equal(panes(80, 24), "*topics 80x20");
-	assert_string_equal(panes(160, 50), "*topics 94x46, a 64x46");
+	assert_string_equal(panes(160, 50), "*topics 86x46, a 72x46");
 	assert_string_equal(panes(80, 50), "*topics 80x9, a 80x37");
 	show(&moves);
 	assert_string_equal(panes(160, 50), "*moves 160x9, a 160x37");
@@ -202,13 +202,13 @@ static void details_follow_the_cursor_unless_they_have_the_focus(void **state)
 
 	show(&topics);
 	press_down();
-	assert_string_equal(panes(160, 50), "*topics 94x46, b 64x46");
+	assert_string_equal(panes(160, 50), "*topics 86x46, b 72x46");
 	press_tab();
 	names = others;
 	update();
-	assert_string_equal(panes(160, 50), "topics 94x46, *b 64x46");
+	assert_string_equal(panes(160, 50), "topics 86x46, *b 72x46");
 	assert_true(screens_pop(&st, now));
-	assert_string_equal(panes(160, 50), "*topics 94x46, c 64x46");
+	assert_string_equal(panes(160, 50), "*topics 86x46, c 72x46");
 	names += 2;
 	update();
 	assert_string_equal(panes(160, 50), "*topics 160x46");

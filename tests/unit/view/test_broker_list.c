@@ -44,12 +44,12 @@ static void fixture_a_at_80_columns(void **state)
 	assert_int_equal(view_table(vm)->title_style, CELL_WRONG);
 	assert_string_equal(view_table(vm)->sort_text, "by state, then id");
 	assert_text(vm, 80,
-		"  BROKER ADDRESS         STATE CTRL SINCE       LEADERS REPLICAS UNDER\n"
-		"       5 ?               down       ≤22:13:22         0        2     2\n"
-		"       1 b1.example:9092 up         22:13:28          4        6     0\n"
-		"       2 b2.example:9092 up    ctrl 22:13:29          4        7     0\n"
-		"       3 b3.example:9092 up         22:13:30          1        6     0\n"
-		"       4 b4.example:9092 up         22:13:31          2        5     0\n");
+		"  BROKER  ADDRESS         STATE CTRL SINCE       LEADERS REPLICAS UNDER\n"
+		"       5  ?               down       ≤22:13:22         0        2     2\n"
+		"       1  b1.example:9092 up         22:13:28          4        6     0\n"
+		"       2  b2.example:9092 up    ctrl 22:13:29          4        7     0\n"
+		"       3  b3.example:9092 up         22:13:30          1        6     0\n"
+		"       4  b4.example:9092 up         22:13:31          2        5     0\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -76,10 +76,10 @@ static void odd_registrations_at_160_columns(void **state)
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->title, "3 brokers: 3 up, 0 down; no controller");
 	assert_text(vm, 160,
-		"  BROKER ADDRESS                  STATE CTRL SINCE       LEADERS REPLICAS UNDER    SIZE  DIRS RACK LISTENERS                                OVERR          EPOCH\n"
-		"       1 b1.example:9092          up         22:13:28          0        0     0       ?     ? r1   INTERNAL b1.example:9092 PLAINTEXT, EXT…     1           1007\n"
-		"       2 [2001:db8::2]:9093       up         22:13:29          0        0     0       ?     ? -    SSL [2001:db8::2]:9093                       0           1008\n"
-		"      30 unreadable: …end of file up         22:13:30          0        0     0       ?     ? ?    ?                                            0           1009\n");
+		"  BROKER  ADDRESS                STATE CTRL SINCE       LEADERS REPLICAS UNDER    SIZE  DIRS  RACK LISTENERS                                OVERR          EPOCH\n"
+		"       1  b1.example:9092        up         22:13:28          0        0     0       ?     ?  r1   INTERNAL b1.example:9092 PLAINTEXT, EXT…     1           1007\n"
+		"       2  [2001:db8::2]:9093     up         22:13:29          0        0     0       ?     ?  -    SSL [2001:db8::2]:9093                       0           1008\n"
+		"      30  unreadable…bad…of file up         22:13:30          0        0     0       ?     ?  ?    ?                                            0           1009\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -198,17 +198,17 @@ static void counts_that_are_not_whole_have_a_question_mark(void **state)
 	fixture_znode(fx, "/brokers/topics/a/partitions/1/state", "{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":0,\"isr\":[1]}");
 	update(vm, fx, &qu);
 	assert_text(vm, 70,
-		"  BROKER ADDRESS    STATE CTRL SINCE       LEADERS REPLICAS UNDER\n"
-		"       1 ?          up         ?                2?       2?     ?\n"
-		"       2 ?          up         ?                 ?        ?     ?\n");
+		"  BROKER  ADDRESS    STATE CTRL SINCE       LEADERS REPLICAS UNDER\n"
+		"       1  ?          up         ?                2?       2?     ?\n"
+		"       2  ?          up         ?                 ?        ?     ?\n");
 	/* A state that can no longer be read is nobody's leader: what it was then is not what it is. */
 	fixture_znode(fx, "/brokers/topics/b", "{\"version\":1,\"partitions\":{}}");
 	fixture_unreadable(fx, "/brokers/topics/a/partitions/1/state", "no permission to read it");
 	update(vm, fx, &qu);
 	assert_text(vm, 70,
-		"  BROKER ADDRESS    STATE CTRL SINCE       LEADERS REPLICAS UNDER\n"
-		"       1 ?          up         ?                1?        2     ?\n"
-		"       2 ?          up         ?                 ?        0     ?\n");
+		"  BROKER  ADDRESS    STATE CTRL SINCE       LEADERS REPLICAS UNDER\n"
+		"       1  ?          up         ?                1?        2     ?\n"
+		"       2  ?          up         ?                 ?        0     ?\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -270,7 +270,8 @@ static void hostile_hosts_and_racks_keep_the_columns_aligned(void **state)
 		for (size_t i = 0; i < tb->n_cols; i++)
 			last = widths[i] ? i : last;
 		for (size_t i = 0; i < last; i++)
-			before += widths[i] ? widths[i] + 1u : 0;
+			before += widths[i] ? table_gap(tb, widths, i) + widths[i] : 0;
+		before += table_gap(tb, widths, last);
 		assert_true(before + widths[last] <= width);
 		table_print(tb, width, 0, tb->n_rows, false, &out);
 		for (char *s = out.s; *s; s += strcspn(s, "\n") + 1)
@@ -297,10 +298,10 @@ static void brokers_have_the_sizes_and_dirs_that_they_tell(void **state)
 	fixture_said(fx, "link 1 up\ndir /d1\nholds a 0 size=1024\ndir /d2\ndisks 1\nlink 2 up\ndir /d1\nholds a 0 size=2048\ndir /d2 error=56\ndir /d3\ndisks 2\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 90,
-		"  BROKER ADDRESS    STATE CTRL SINCE       LEADERS REPLICAS UNDER    SIZE  DIRS\n"
-		"       2 b2:9092    up         22:13:29          0        0     0 2.0 KiB   2/3\n"
-		"       1 b1:9092    up         22:13:28          0        0     0 1.0 KiB     2\n"
-		"       3 b3:9092    up         22:13:30          0        0     0       ?     ?\n");
+		"  BROKER  ADDRESS    STATE CTRL SINCE       LEADERS REPLICAS UNDER    SIZE  DIRS\n"
+		"       2  b2:9092    up         22:13:29          0        0     0 2.0 KiB   2/3\n"
+		"       1  b1:9092    up         22:13:28          0        0     0 1.0 KiB     2\n"
+		"       3  b3:9092    up         22:13:30          0        0     0       ?     ?\n");
 	memset(&ro, 0, sizeof(ro));
 	tb->fill(tb, 0, &ro, ar);
 	assert_int_equal(ro.cells[COL_DIRS].style, CELL_WRONG);

@@ -57,11 +57,11 @@ static void a_broker_lists_its_replicas_the_worst_first(void **state)
 	fixture_load_text(fx, two_topics);
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  TOPIC     PART ROLE      STATE       ISR     SIZE UNDER SINCE REPLICAS\n"
-		"  orders       1 follower* out-of-sync 1          ? ≤22:13:32   2~ 1\n"
-		"  orders       0 follower  in-sync     1,2        ? -           1 2\n"
-		"  orders       2 leader    in-sync     2          ? ≤22:13:33   2 7!\n"
-		"  pay          1 leader    in-sync     2          ? -           2\n");
+		"  TOPIC     PART  ROLE      STATE       ISR     SIZE  UNDER SINCE REPLICAS\n"
+		"  orders       1  follower* out-of-sync 1          ?  ≤22:13:32   2~ 1\n"
+		"  orders       0  follower  in-sync     1,2        ?  -           1 2\n"
+		"  orders       2  leader    in-sync     2          ?  ≤22:13:33   2 7!\n"
+		"  pay          1  leader    in-sync     2          ?  -           2\n");
 	assert_int_equal(view_head(vm, "", head), 2);
 	assert_string_equal(view_table(vm)->title, "broker 2   up since 22:13:29   controller");
 	assert_string_equal(head[0].text, "4 replicas, 2 leaders, 1 out of sync");
@@ -113,9 +113,9 @@ static void a_broker_that_never_was_there_holds_what_topics_name(void **state)
 	view_update(none, &ch, &qu, fixture_now(fx));
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  TOPIC     PART ROLE      STATE       ISR     SIZE UNDER SINCE REPLICAS\n"
-		"  pay          0 no leader offline     7          ? -           7!\n"
-		"  orders       2 follower  broker-down 2          ? ≤22:13:33   2 7!\n");
+		"  TOPIC     PART  ROLE      STATE       ISR     SIZE  UNDER SINCE REPLICAS\n"
+		"  pay          0  no leader offline     7          ?  -           7!\n"
+		"  orders       2  follower  broker-down 2          ?  ≤22:13:33   2 7!\n");
 	assert_int_equal(view_head(vm, "", head), 3);
 	assert_string_equal(head[2].text, "address unknown");
 	assert_string_equal(head[0].text, "1 offline partition is waiting for this broker");
@@ -277,21 +277,21 @@ static void replicas_have_the_sizes_that_the_broker_tells(void **state)
 	fixture_said(fx, "link 2 up\ndir /d1\nholds orders 0 size=1024\nholds orders 1 size=3072\ndir /d2\nholds orders 2 size=2048\ndisks 2\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  TOPIC     PART ROLE      STATE       ISR     SIZE UNDER SINCE REPLICAS\n"
-		"  orders       1 follower* out-of-sync 1    3.0 KiB ≤22:13:32   2~ 1\n"
-		"  orders       2 leader    in-sync     2    2.0 KiB ≤22:13:33   2 7!\n"
-		"  orders       0 follower  in-sync     1,2  1.0 KiB -           1 2\n"
-		"  pay          1 leader    in-sync     2          - -           2\n");
+		"  TOPIC     PART  ROLE      STATE       ISR     SIZE  UNDER SINCE REPLICAS\n"
+		"  orders       1  follower* out-of-sync 1    3.0 KiB  ≤22:13:32   2~ 1\n"
+		"  orders       2  leader    in-sync     2    2.0 KiB  ≤22:13:33   2 7!\n"
+		"  orders       0  follower  in-sync     1,2  1.0 KiB  -           1 2\n"
+		"  pay          1  leader    in-sync     2          -  -           2\n");
 	assert_int_equal(view_head(vm, "", head), 3);
 	assert_string_equal(head[1].text, "6.0 KiB in 2 log dirs");
 	fixture_said(fx, "dir /d1\nholds orders 0 size=1024\nholds orders 1 size=5\ndir /d2 error=56\ndisks 2\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  TOPIC     PART ROLE      STATE       ISR     SIZE UNDER SINCE REPLICAS\n"
-		"  orders       0 follower  in-sync     1,2  1.0 KiB -           1 2\n"
-		"  orders       1 follower* out-of-sync 1        5 B ≤22:13:32   2~ 1\n"
-		"  orders       2 leader    in-sync     2          ? ≤22:13:33   2 7!\n"
-		"  pay          1 leader    in-sync     2          ? -           2\n");
+		"  TOPIC     PART  ROLE      STATE       ISR     SIZE  UNDER SINCE REPLICAS\n"
+		"  orders       0  follower  in-sync     1,2  1.0 KiB  -           1 2\n"
+		"  orders       1  follower* out-of-sync 1        5 B  ≤22:13:32   2~ 1\n"
+		"  orders       2  leader    in-sync     2          ?  ≤22:13:33   2 7!\n"
+		"  pay          1  leader    in-sync     2          ?  -           2\n");
 	view_head(vm, "", head);
 	assert_string_equal(head[1].text, "1.0 KiB in 2 log dirs, 1 offline");
 	assert_int_equal(head[1].style, CELL_WRONG);

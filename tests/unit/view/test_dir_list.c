@@ -75,12 +75,12 @@ static void offline_dirs_come_first_then_the_fullest(void **state)
 	assert_int_equal(view_table(vm)->title_style, CELL_WRONG);
 	assert_string_equal(view_table(vm)->sort_text, "by time left, then use");
 	assert_text(vm, 92,
-		"  BROKER DIR      STATE    USED                SIZE   FREE REPL FUTURE ORPH INCOMING\n"
-		"       3 /data/d2 offline  ?                      ?      ?    ?      ?    ? ?\n"
-		"       2 /data/d1 online   [#########-]  91%   1.8T   184G    2      0    0 -\n"
-		"       8 /data/d1 online   [#######---]  71%   1.4T   573G    2      0    1 -\n"
-		"       8 /data/d2 online   [#---------]   9%     7B   1.8T    0      1    0 0% orders-1\n"
-		"       3 /data/d1 online   [----------]   1%   1.8G   1.0T    1      0    0 -\n");
+		"  BROKER  DIR      STATE    USED                SIZE   FREE REPL FUTURE  INCOMING\n"
+		"       3  /data/d2 offline  ?                      ?      ?    ?      ?  ?\n"
+		"       2  /data/d1 online   [#########-]  91%   1.8T   184G    2      0  -\n"
+		"       8  /data/d1 online   [#######---]  71%   1.4T   573G    2      0  -\n"
+		"       8  /data/d2 online   [#---------]   9%     7B   1.8T    0      1  0% orders-1\n"
+		"       3  /data/d1 online   [----------]   1%   1.8G   1.0T    1      0  -\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -96,11 +96,11 @@ static void brokers_that_tell_no_totals_have_no_bar(void **state)
 		"dir /a\ndisks 3\ndir /a\nholds orders 1 size=4096\ndisks 8\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  BROKER DIR      STATE      SIZE REPL FUTURE ORPH AS OF      HOST\n"
-		"       2 /data/d1 online     1.0K    1      0    0 22:13:47   b2.example:9092\n"
-		"       2 /data/d2 online       0B    0      0    0 22:13:47   b2.example:9092\n"
-		"       3 /a       online       0B    0      0    0 22:13:49   b3.example:9092\n"
-		"       8 /a       online     4.0K    1      0    0 22:13:52   b8.example:9092\n");
+		"  BROKER  DIR      STATE      SIZE REPL FUTURE ORPH  AS OF      HOST\n"
+		"       2  /data/d1 online     1.0K    1      0    0  22:13:47   b2.example:9092\n"
+		"       2  /data/d2 online       0B    0      0    0  22:13:47   b2.example:9092\n"
+		"       3  /a       online       0B    0      0    0  22:13:49   b3.example:9092\n"
+		"       8  /a       online     4.0K    1      0    0  22:13:52   b8.example:9092\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -129,17 +129,17 @@ static void a_broker_whose_dirs_are_not_known_is_a_row_that_says_why(void **stat
 	fixture_said(fx, "link 2 up\nlink 3 failed refused\nlink 8 up\nrefuses-disks 8\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  BROKER DIR      STATE      SIZE REPL FUTURE ORPH WHY\n"
-		"       2 ?        ?             ?    ?      ?    ? no answer yet\n"
-		"       3 ?        ?             ?    ?      ?    ? refused\n"
-		"       8 ?        ?             ?    ?      ?    ? no permission\n");
+		"  BROKER  DIR      STATE      SIZE REPL FUTURE ORPH  WHY\n"
+		"       2  ?        ?             ?    ?      ?    ?  no answer yet\n"
+		"       3  ?        ?             ?    ?      ?    ?  refused\n"
+		"       8  ?        ?             ?    ?      ?    ?  no permission\n");
 	fixture_said(fx, "dir /d total=100 usable=50\ndisks 2\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  BROKER DIR      STATE    USED                SIZE   FREE WHY\n"
-		"       2 /d       online   [#####-----]  50%     0B    50B\n"
-		"       3 ?        ?        ?                      ?      ? refused\n"
-		"       8 ?        ?        ?                      ?      ? no permission\n");
+		"  BROKER  DIR      STATE    USED                SIZE  WHY\n"
+		"       2  /d       online   [#####-----]  50%     0B\n"
+		"       3  ?        ?        ?                      ?  refused\n"
+		"       8  ?        ?        ?                      ?  no permission\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }

@@ -57,11 +57,11 @@ static void a_dir_lists_its_replicas_the_largest_first(void **state)
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->sort_text, "by growth, then size");
 	assert_text(vm, 80,
-		"  TOPIC     PART     SIZE ROLE     COPY                LAG\n"
-		"  orders       1  488 KiB follower to d2 60%             -\n"
-		"  stray        4  4.0 KiB orphan   -                     -\n"
-		"  orders       0  1.0 KiB leader   -                     -\n"
-		"  orders       2     77 B adding   -                     -\n");
+		"  TOPIC     PART     SIZE  ROLE     COPY                LAG\n"
+		"  orders       1  488 KiB  follower to d2 60%             -\n"
+		"  stray        4  4.0 KiB  orphan   -                     -\n"
+		"  orders       0  1.0 KiB  leader   -                     -\n"
+		"  orders       2     77 B  adding   -                     -\n");
 	assert_int_equal(view_head(vm, "", head), 2);
 	assert_string_equal(view_table(vm)->title, "broker 2   /data/d1   online   b2.example:9092");
 	assert_string_equal(head[0].text, "493 KiB in 4 replicas, 1 orphan");
@@ -81,8 +81,8 @@ static void a_future_replica_says_where_it_comes_from(void **state)
 	fixture_said(fx, told);
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  TOPIC     PART     SIZE ROLE     COPY                LAG\n"
-		"  orders       1  293 KiB future   from d1 60%   1,234,567\n");
+		"  TOPIC     PART     SIZE  ROLE     COPY                LAG\n"
+		"  orders       1  293 KiB  future   from d1 60%   1,234,567\n");
 	assert_string_equal(tb->key(tb, 0), "orders-1 future");
 	assert_int_equal(tb->find(tb, "orders-1 future"), 0);
 	assert_int_equal(tb->find(tb, "orders-1"), 1);

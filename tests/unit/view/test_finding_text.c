@@ -13,6 +13,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/command.h"
+#include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 
 static int32_t three[] = { 3 }, two[] = { 3, 7 };
@@ -36,7 +37,7 @@ static struct finding waits(size_t i, size_t n_replicas, int32_t *brokers, uint3
 }
 
 /* The texts of the groups, a line each. */
-static void assert_groups_of(const struct finding *v, size_t n, size_t n_topics, const char *expected)
+static void assert_groups_of(const struct finding *v, size_t n, size_t n_topics, const struct cluster *cl, const char *expected)
 {
 	struct finding_group *groups;
 	struct strbuf text;
@@ -45,7 +46,7 @@ static void assert_groups_of(const struct finding *v, size_t n, size_t n_topics,
 	strbuf_init(&text);
 	groups = finding_groups(v, n, &n_groups);
 	for (size_t i = 0; i < n_groups; i++) {
-		finding_group_text(&groups[i], n_topics, &text);
+		finding_group_text(&groups[i], n_topics, cl, &text);
 		strbuf_put(&text, "\n");
 	}
 	assert_string_equal(text.s, expected);
@@ -55,7 +56,7 @@ static void assert_groups_of(const struct finding *v, size_t n, size_t n_topics,
 
 static void assert_groups(const struct finding *v, size_t n, const char *expected)
 {
-	assert_groups_of(v, n, 0, expected);
+	assert_groups_of(v, n, 0, NULL, expected);
 }
 
 static void what_waits_for_the_same_brokers_stands_once_and_another_warning_stays_in_view(void **state)
@@ -89,7 +90,7 @@ static void dirs_that_are_offline_are_summed_likewise(void **state)
 	v[0].kind = v[1].kind = "replica-on-offline-dir";
 	v[0].cause = v[1].cause = dir;
 	assert_groups(v, 2, "Log dir /data/d2 on broker 3 is offline. The deletion will wait for the 5 replicas there (team12.00 and team12.01).\n");
-	assert_groups_of(v, 2, 2, "Log dir /data/d2 on broker 3 is offline. The deletion will wait for the 5 replicas there.\n");
+	assert_groups_of(v, 2, 2, NULL, "Log dir /data/d2 on broker 3 is offline. The deletion will wait for the 5 replicas there.\n");
 }
 
 static void the_same_words_stand_once_and_others_apart(void **state)
@@ -106,7 +107,7 @@ static void several_topics_are_a_plural_and_long_names_differ(void **state)
 {
 	char names[3][250];
 	struct finding v[3];
-	struct strbuf text;
+	struct fixture_plan *fp = fixture_plan_new(1);
 
 	(void)state;
 	for (size_t i = 0; i < 3; i++) {
@@ -116,16 +117,19 @@ static void several_topics_are_a_plural_and_long_names_differ(void **state)
 		v[i] = of(i, "gone", "The topic no longer exists.");
 		v[i].text_of_many = "These topics no longer exist.";
 		v[i].topic = names[i];
+		fixture_plan_topic(fp, names[i], "1", 1);
 	}
-	strbuf_init(&text);
+	const struct cluster *cl = fixture_plan_apply(fp);
+	SCOPED_STRBUF(text);
+
 	for (char c = '1'; c <= '3'; c++)
-		strbuf_printf(&text, "%s%.15s\u2026%.7s%c%.20s\u2026%.15s", c == '1' ? "" : c == '2' ? ", " : " and ", names[0], names[0], c, names[0], names[0]);
+		strbuf_printf(&text, "%s%.23s\u2026xxx%c%.8s\u2026%.23s", c == '1' ? "" : c == '2' ? ", " : " and ", names[0], c, names[0], names[0]);
 	strbuf_put(&text, ": These topics no longer exist.\n");
-	assert_groups(v, 3, text.s);
+	assert_groups_of(v, 3, 100, cl, text.s);
 	strbuf_clear(&text);
 	strbuf_printf(&text, "%s: The topic no longer exists.\n", names[1]);
-	assert_groups(v + 1, 1, text.s);
-	strbuf_fini(&text);
+	assert_groups_of(v + 1, 1, 100, cl, text.s);
+	fixture_plan_free(&fp);
 }
 
 static void what_is_of_the_command_as_a_whole_has_no_name(void **state)

@@ -982,11 +982,11 @@ static void a_paused_run_states_what_its_copies_still_receive(void **state)
 	start_run();
 	sizes(1000, 400);
 	run->mode = RUN_PAUSED;
-	assert_shows(&progress_page, "about 93 KiB/s");
-	assert_shows(&move_list, "about 93 KiB/s");
+	assert_shows(&progress_page, "up to 93 KiB/s");
+	assert_shows(&move_list, "up to 93 KiB/s");
 	assert_lacks(&move_list, "1 kB/s");
 	status.has_full_dir = true;
-	assert_shows(&progress_page, "about 93 KiB/s");
+	assert_shows(&progress_page, "up to 93 KiB/s");
 }
 
 static void a_stuck_run_says_so_first_and_names_the_remedy(void **state)

@@ -135,9 +135,9 @@ static void a_healthy_cluster_is_well_and_its_zeros_are_dim(void **state)
 	assert_int_equal(ov.tb->title_style, CELL_NORMAL);
 	assert_text(&ov, 80,
 		"\n"
-		"  Brokers             3/3   all up\n"
-		"  Controller            1   for 13s\n"
-		"  Topics                2   3 partitions, 8 replicas\n"
+		"  Brokers             3/3    all up\n"
+		"  Controller            1    for 13s\n"
+		"  Topics                2    3 partitions, 8 replicas\n"
 		"\n"
 		"  Offline               0\n"
 		"  Under min ISR         0\n"
@@ -149,7 +149,7 @@ static void a_healthy_cluster_is_well_and_its_zeros_are_dim(void **state)
 		"  Deletions             0\n"
 		"  Moves                 0\n"
 		"  Throttles             0\n"
-		"  Log dirs              ?   brokers not queried\n"
+		"  Log dirs              ?    brokers not queried\n"
 		"  Other problems        0\n");
 	assert_int_equal(style_of(&ov, "offline"), CELL_DIM);
 	assert_int_equal(style_of(&ov, "brokers"), CELL_NORMAL);
@@ -232,7 +232,7 @@ static void at_min_isr_says_how_many_partitions_are_offline(void **state)
 	lose_broker_3(ov.fx);
 	fixture_children(ov.fx, "/brokers/ids", (const char *const[]){ NULL });
 	look(&ov, "last ISR");
-	assert_text(&ov, 80, "\n  At min ISR            2   includes 2 offline, counted by the last ISR\n");
+	assert_text(&ov, 80, "\n  At min ISR            2    includes 2 offline, counted by the last ISR\n");
 	over_free(&ov);
 }
 
@@ -253,21 +253,21 @@ static void a_broker_down_is_not_well_and_says_what_of_it(void **state)
 		"    Start broker 3, and keep its data: the offline partitions need it.\n"
 		"    If it is lost for good, run kafops rescue.\n"
 		"\n"
-		"  Brokers             2/3 !\n"
-		"  Controller            1   for 17s\n"
-		"  Topics                2   3 partitions, 8 replicas\n"
+		"  Brokers             2/3  !\n"
+		"  Controller            1    for 17s\n"
+		"  Topics                2    3 partitions, 8 replicas\n"
 		"\n"
-		"  Offline               1 ! in 1 topic since 22:13:45\n"
-		"  Under min ISR         1 ! in 1 topic since 22:13:45; includes offline\n"
-		"  Under-replicated      3 ! in 2 topics since 22:13:46\n"
+		"  Offline               1  ! in 1 topic since 22:13:45\n"
+		"  Under min ISR         1  ! in 1 topic since 22:13:45; includes offline\n"
+		"  Under-replicated      3  ! in 2 topics since 22:13:46\n"
 		"    by reassignment     0\n"
 		"  At min ISR            2\n"
-		"  Not preferred         1   33.3 % of the partitions\n"
+		"  Not preferred         1    33.3 % of the partitions\n"
 		"\n"
 		"  Deletions             0\n"
 		"  Moves                 0\n"
 		"  Throttles             0\n"
-		"  Log dirs              ?   brokers not queried\n"
+		"  Log dirs              ?    brokers not queried\n"
 		"  Other problems        0\n");
 	over_free(&ov);
 }
@@ -293,7 +293,7 @@ static void narrow_keeps_what_and_how_many(void **state)
 	lose_broker_3(ov.fx);
 	view_resize(ov.vm, 40);
 	look(&ov, "offline 1");
-	assert_text(&ov, 40, "\n  Offline               1 in 1 topic\n");
+	assert_text(&ov, 40, "\n  Offline               1  in 1 topic\n");
 	/* What is wrong stands among the first lines, without gaps above. */
 	look(&ov, "");
 	assert_int_equal(ov.tb->find(ov.tb, "offline"), ov.tb->find(ov.tb, "topics") + 1);
@@ -621,14 +621,14 @@ static void disagreements_are_counted_and_listed_poison_first(void **state)
 	look(&ov, "marker");
 	assert_text(&ov, 80,
 		"\n"
-		"  Other problems        1 ! 1 deletion marker without a topic\n"
-		"    ≤22:13:46             ! deletion marker without a topic: nosuch\n");
+		"  Other problems        1  ! 1 deletion marker without a topic\n"
+		"    ≤22:13:46              ! deletion marker without a topic: nosuch\n");
 	view_resize(ov.vm, 160);
 	look(&ov, "nosuch");
 	assert_text(&ov, 160,
 		"\n"
-		"  Deletions             1   queued: nosuch\n"
-		"    ≤22:13:46             ! deletion marker without a topic: nosuch             /admin/delete_topics/nosuch exists, but the topic doesn't.\n");
+		"  Deletions             1    queued: nosuch\n"
+		"    ≤22:13:46              ! deletion marker without a topic: nosuch             /admin/delete_topics/nosuch exists, but the topic doesn't.\n");
 	over_free(&ov);
 }
 
@@ -741,9 +741,9 @@ static void before_anything_is_read_every_line_is_there_and_not_known(void **sta
 	assert_string_equal(ov.tb->title, "UNKNOWN   still reading");
 	assert_text(&ov, 80,
 		"\n"
-		"  Brokers               ?   not read yet\n"
-		"  Controller            ?   not read yet\n"
-		"  Topics                ?   ? partitions, ? replicas\n"
+		"  Brokers               ?    not read yet\n"
+		"  Controller            ?    not read yet\n"
+		"  Topics                ?    ? partitions, ? replicas\n"
 		"\n"
 		"  Offline               ?\n"
 		"  Under min ISR         ?\n"
@@ -755,7 +755,7 @@ static void before_anything_is_read_every_line_is_there_and_not_known(void **sta
 		"  Deletions             ?\n"
 		"  Moves                 ?\n"
 		"  Throttles             ?\n"
-		"  Log dirs              ?   brokers not queried\n"
+		"  Log dirs              ?    brokers not queried\n"
 		"  Other problems        ?\n");
 	over_free(&ov);
 }

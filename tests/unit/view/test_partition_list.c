@@ -550,18 +550,18 @@ static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **s
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 16s ago, last change 13s ago\n"
-		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE WHERE                STATE       EPOCH    CHANGED\n"
-		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:? 7:?         under           5   22:13:31\n"
-		"      1      4  4 9      4,9   -           1.0 MiB? 4:? 9:d2             ok              5   22:13:32\n");
+		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE  WHERE                STATE       EPOCH\n"
+		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB  9:d1 4:? 7:?         under           5\n"
+		"      1      4  4 9      4,9   -           1.0 MiB?  4:? 9:d2             ok              5\n");
 	fixture_said(fx, "link 4 up\ndir /data/d1\nholds orders 0 size=1000\nholds orders 1 size=2097152\ndir /data/d2\nholds orders 0 size=630 lag=5 future\ndisks 4\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 100,
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 23s ago, last change 20s ago\n"
-		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
-		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB 9:d1 4:d1>d2 63% 7:?  under           5\n"
-		"      1      4  4 9      4,9   -            2.0 MiB 4:d1 9:d2             ok              5\n");
+		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE  WHERE                 STATE       EPOCH\n"
+		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB  9:d1 4:d1>d2 63% 7:?  under           5\n"
+		"      1      4  4 9      4,9   -            2.0 MiB  4:d1 9:d2             ok              5\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -581,9 +581,9 @@ static void a_replica_in_an_offline_dir_has_its_mark(void **state)
 		"orders   2 partitions   RF 2 to 3   9 B?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
 		"topic id -, created 23s ago, last change 20s ago\n"
-		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE WHERE                 STATE       EPOCH\n"
-		"      0      9  9 4 7!   9,4   ≤22:13:31        4 B 9:d1 4:- 7:?          under           5\n"
-		"      1      4  4 9x     4,9   -                5 B 4:d1 9:x              ok              5\n");
+		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE  WHERE                 STATE       EPOCH\n"
+		"      0      9  9 4 7!   9,4   ≤22:13:31        4 B  9:d1 4:- 7:?          under           5\n"
+		"      1      4  4 9x     4,9   -                5 B  4:d1 9:x              ok              5\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }

@@ -322,7 +322,7 @@ static void findings_follow_the_cluster_and_edits_stay(void **state)
 	fixture_plan_broker(fp, 4)->is_down = false;
 	fixture_plan_topic(fp, "b-1", "7,8 8,9", 1);
 	change_cluster();
-	assert_has(shown(&plan_list, "outdated"), "7,8    3,5");
+	assert_has(shown(&plan_list, "outdated"), "7 > 3 ");
 	assert_int_equal(errors(), 1);
 	plan_edit_accept(form.ed, a0);
 	plan_edit_accept(form.ed, b0);
@@ -330,7 +330,7 @@ static void findings_follow_the_cluster_and_edits_stay(void **state)
 	assert_int_equal(errors(), 0);
 	assert_string_equal(entries(form.ed), "a 0 1,4 any;b-1 0 3,5 any;");
 	form.shows_all = true;
-	assert_has(shown(&plan_list, "b-1-1"), "8,9    8,9");
+	assert_has(shown(&plan_list, "b-1-1"), " 8        9");
 	shown(&plan_list, "");
 	assert_int_equal(view_table(view)->n_rows, 4);
 }
@@ -471,7 +471,7 @@ static void a_draft_of_format_1_is_read_whole(void **state)
 	*strchr(sample, '1') = '2';
 	plan_form_take(&form, ed = plan_draft_read(&text, &form.fa, &is_whole), "x");
 	assert_true(is_whole);
-	*strchr(sample, '2') = '5';
+	*strchr(sample, '2') = '6';
 	assert_string_equal(ed->draft.s, sample);
 	*strchr(sample, '5') = '6';
 	assert_null(plan_draft_read(&text, &form.fa, &is_whole));
@@ -522,6 +522,7 @@ static void a_copy_to_the_planned_log_dir_is_a_running_plan(void **state)
 
 static void step_4_gives_only_the_advice_that_applies(void **state)
 {
+	form.fa.is_in_form = false;
 	fixture_plan_broker(fp, 1)->version = "2.8";
 	edit(a0, "1,4");
 	change_cluster();

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include <cmocka.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/reassign/plan_json.h"
@@ -57,7 +58,7 @@ static void reset_goal(void)
 
 static void type(enum goal_field id, const char *text)
 {
-	str_printf(form.goal.texts[id].typed, FORM_TEXT_MAX, "%s", text);
+	goal_form_type(&form.goal, id, text);
 }
 
 static void drain_broker_1(void)
@@ -131,7 +132,8 @@ static void each_goal_is_the_same_after_the_form_and_its_draft(void **state)
 	static const char *const texts[] = { "drain 1 --replication-factor 1 --to 5",
 		"replace 2=5,1=6", "add 5 --exclude-brokers 4,6 --tolerance 2.5 --max-bytes 3MB",
 		"demote 1 --exclude-brokers 2", "free 1:/d1=1500B", "drain-dir 1:/d1",
-		"replication-factor 3 --exclude-topic b.*", "broker-list 2,3", NULL };
+		"replication-factor 3 --exclude-topic b.*", "broker-list 2,3",
+		"drain 1 --exclude-log-dirs 2:/d1,3:/d2", NULL };
 
 	for (size_t i = 0; texts[i]; i++) {
 		reset_goal();
@@ -166,7 +168,7 @@ static void the_goal_and_the_check_explain_the_candidates(void **state)
 	goal_form_check(&form.goal, SET_BARRED, 3, false);
 	goal_form_check(&form.goal, SET_BARRED, 6, false);
 	review();
-	matrix_cursor_go(&form.cursor, form.ed, a0);
+	matrix_cursor_go(&form.cursor, form.ed, a0, false);
 	assert_int_equal(form.cursor.broker, 4);
 	assert_has(shown(&plan_bars), "Broker 1 is being emptied.");
 	assert_has(shown(&plan_bars), "chosen: best rack");
@@ -186,6 +188,25 @@ static void another_broker_takes_the_place_of_the_removed_one(void **state)
 	assert_true(plan_input_dirs(form.ed, a0, "d1", NULL));
 	commit();
 	assert_has(saved(), "[\"/d1\",\"any\"]");
+}
+
+static void an_edit_avoids_the_log_dirs_that_the_goal_avoids(void **state)
+{
+	drain_broker_1();
+	type(TEXT_AVOIDED_DIRS, "3:d2");
+	review();
+	plan_cells_add(form.ed, row_a0, 3);
+	commit();
+	assert_string_equal(plan_cell_at(form.ed, a0, 3).dir, "/d1");
+}
+
+static void the_list_shows_the_leader_while_the_cursor_is_on_the_last_cell(void **state)
+{
+	plan_cells_replace(form.ed, row_a0, 2, 4);
+	commit();
+	matrix_cursor_go(&form.cursor, form.ed, a0, true);
+	assert_has(shown(&plan_list), " 1 ");
+	assert_has(shown(&plan_list), " [2 > 4 d");
 }
 
 static void a_pin_that_keeps_a_drained_broker_is_named(void **state)
@@ -225,7 +246,7 @@ static void a_mistyped_item_of_except_is_named_only_next_to_the_field(void **sta
 	drain_broker_1();
 	type(TEXT_EXCEPT, "b,typo");
 	assert_true(plan());
-	assert_has(shown(&goal_page), "typo matches no topic.");
+	assert_has(shown(&goal_page), "No topic matches typo.");
 	assert_null(strstr(shown(&result_pane), "typo"));
 }
 
@@ -275,8 +296,8 @@ static void a_move_between_log_dirs_has_its_reason(void **state)
 {
 	goal_form_fill(&form.goal, plan_goal_read("balance-dirs 1", ar).v, world.cl);
 	review();
-	matrix_cursor_go(
-		&form.cursor, form.ed, (struct plan_key){ .topic = form.ed->plan->v->topic });
+	matrix_cursor_go(&form.cursor, form.ed,
+		(struct plan_key){ .topic = form.ed->plan->v->topic }, false);
 	assert_has(shown(&plan_bars), "Broker 1 balances its log dirs.");
 }
 
@@ -299,8 +320,8 @@ static void a_drain_is_edited_without_racks_and_sizes(void **state)
 	drain_broker_1();
 	review();
 	assert_has(shown(&goal_page), "BROKER  EMPTY");
-	matrix_cursor_go(&form.cursor, form.ed, a0);
-	assert_has(shown(&plan_bars), "?  chosen: evens counts");
+	matrix_cursor_go(&form.cursor, form.ed, a0, false);
+	assert_has(shown(&plan_bars), "  chosen: evens counts");
 	assert_null(plan_cell_next_dir(form.ed, a0, form.cursor.broker));
 	plan_cells_add(form.ed, row_a0, 3);
 	commit();
@@ -319,7 +340,7 @@ static void the_matrix_marks_a_broker_that_dies_and_a_deleted_topic(void **state
 {
 	plan_cells_add(form.ed, row_a0, 3);
 	commit();
-	matrix_cursor_go(&form.cursor, form.ed, a0);
+	matrix_cursor_go(&form.cursor, form.ed, a0, false);
 	fixture_plan_broker(fp, 3)->is_down = true;
 	follow_cluster();
 	assert_has(shown(&plan_matrix), " 3!");
@@ -342,7 +363,7 @@ static void the_matrix_reaches_100_brokers_with_long_ids_and_12_log_dirs(void **
 	for (int32_t id = FIRST; id <= LAST; id++)
 		fixture_plan_broker(fp, id)->n_dirs = id == LAST ? DIRS : 0;
 	fixture_plan_apply(fp);
-	matrix_cursor_go(&form.cursor, form.ed, a0);
+	matrix_cursor_go(&form.cursor, form.ed, a0, false);
 	form.cursor.broker = LAST;
 	plan_cells_add(form.ed, row_a0, LAST);
 	commit();
@@ -485,7 +506,7 @@ static void stage_random_edit(void)
 	struct plan_keys rows = { .v = all + first, .n = 1 + pick(4 - first) };
 	int32_t broker = 1 + (int32_t)pick(BROKERS);
 
-	switch (pick(7)) {
+	switch (pick(8)) {
 	case 0:
 		plan_cells_add(form.ed, rows, broker);
 		break;
@@ -506,6 +527,9 @@ static void stage_random_edit(void)
 	case 5:
 		plan_edit_pin(form.ed, *rows.v, pick(2));
 		break;
+	case 6:
+		plan_cells_replace(form.ed, rows, broker, 1 + (int32_t)pick(BROKERS));
+		break;
 	default:
 		plan_edit_remove(form.ed, *rows.v);
 	}
@@ -522,6 +546,34 @@ static void assert_cell_shows(const char *text, const struct plan_entry *entry, 
 	if (dir)
 		role = arena_printf(ar, "%s%c%s", role, is_present ? '>' : ' ', dir + 1);
 	assert_string_equal(text + 1, role);
+}
+
+/* The cells are like "1 > 4 d2  +5  2 d1 > d2  -3". */
+static void assert_cells_show(const char *text, const struct plan_entry *entry)
+{
+	struct ids planned = { 0 }, present = { 0 };
+	char *rest = arena_strdup(ar, text);
+
+	for (const char *word, *before = ""; (word = strsep(&rest, " "));) {
+		int32_t broker = (int32_t)labs(strtol(word, NULL, 10));
+
+		if (broker > 0 && str_same(before, ">"))
+			planned.v[planned.n - 1] = broker;
+		else if (broker > 0 && *word != '-')
+			ids_push(&planned, broker);
+		if (broker > 0 && *word != '+' && !str_same(before, ">"))
+			ids_push(&present, broker);
+		before = word;
+	}
+	if (!str_same(ids_text(planned.v, planned.n, ar),
+		    ids_text(entry->replicas, entry->n_replicas, ar)))
+		fail_msg("the list has \"%s\" for %s", text,
+			ids_text(entry->replicas, entry->n_replicas, ar));
+	assert_int_equal(present.n, entry->n_from);
+	for (size_t i = 0; i < entry->n_from; i++)
+		assert_true(ids_has(present.v, present.n, entry->from[i]));
+	ids_fini(&planned);
+	ids_fini(&present);
 }
 
 /* Each call gets one cell, because the next call reuses its memory. */
@@ -557,6 +609,7 @@ static void assert_views_show_the_file(struct view *matrix, struct view *list)
 			ids_text(entry->replicas, entry->n_replicas, ar));
 		assert_string_equal(cell_text(list, i, view_column(&plan_list, "dirs")),
 			plan_dirs_text(world.cl, entry, ar));
+		assert_cells_show(cell_text(list, i, view_column(&plan_list, "replicas")), entry);
 		for (int k = 0; k < BROKERS; k++)
 			assert_cell_shows(
 				cell_text(matrix, i, MATRIX_FIRST_BROKER + k), entry, k + 1);
@@ -583,6 +636,7 @@ static void undo_restores_random_edits_and_matrix_list_file_and_draft_agree(void
 	const char *states[STEPS + 1], *given = getenv("SEED");
 	bool is_whole = false;
 
+	view_resize(list, 160);
 	seed = given ? strtoull(given, NULL, 10) : 1;
 	drain_broker_1();
 	review();
@@ -621,6 +675,8 @@ UNIT_MAIN()
 		TEST(a_target_that_dies_fails_the_goal),
 		TEST(the_goal_and_the_check_explain_the_candidates),
 		TEST(another_broker_takes_the_place_of_the_removed_one),
+		TEST(an_edit_avoids_the_log_dirs_that_the_goal_avoids),
+		TEST(the_list_shows_the_leader_while_the_cursor_is_on_the_last_cell),
 		TEST(a_pin_that_keeps_a_drained_broker_is_named),
 		TEST(all_errors_precede_the_warning_about_a_pin),
 		TEST(a_mistyped_item_of_except_is_named_only_next_to_the_field),

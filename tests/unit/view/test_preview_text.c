@@ -10,6 +10,7 @@
 
 #include "base/str.h"
 #include "core/select/preview.h"
+#include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 
 static const char *const names[] = { "team12.clicks.v1", "team12.clicks.v2", "team12.export", "team12.orders", "team12.pay", "team12.tmp" };
@@ -149,6 +150,7 @@ static void a_name_that_is_not_like_the_others_stands_first(void **state)
 static void long_names_that_are_alike_stay_apart(void **state)
 {
 	static char names_of[2][250];
+	struct fixture_plan *fp = fixture_plan_new(1);
 	struct preview pr = { .n_topics = 9, .n_looked = 9, .n_match = 2, .cluster_partitions = 9, .prepared = "x.*", .takes = { .topics = 2, .partitions = 2 }, .n_first = 2 };
 	struct preview_line lines[2];
 
@@ -156,9 +158,12 @@ static void long_names_that_are_alike_stay_apart(void **state)
 		memset(names_of[i], 'x', 249);
 		names_of[i][120] = (char)('1' + i);
 		pr.first[i] = names_of[i];
+		fixture_plan_topic(fp, names_of[i], "1", 1);
 	}
+	pr.cl = fixture_plan_apply(fp);
 	preview_text(&pr, 78, lines, 2);
-	assert_string_equal(lines[1].text, "xxxxxxxxx\u2026xxxx1xxxxxxxxxxxx\u2026xxxxxxxxx xxxxxxxxx\u2026xxxx2xxxxxxxxxxxx\u2026xxxxxxxxx");
+	fixture_plan_free(&fp);
+	assert_string_equal(lines[1].text, "xxxxxxxxxxxx…xxx1xxxxxxxx…xxxxxxxxxxx xxxxxxxxxxxx…xxx2xxxxxxxx…xxxxxxxxxxx");
 }
 
 static void more_lines_have_more_names(void **state)

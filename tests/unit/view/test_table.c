@@ -66,9 +66,9 @@ static void the_growing_column_takes_what_is_left(void **state)
 	struct table tb = table_of(name_count_note, 3);
 
 	assert_widths(&tb, 80, 30, 5, 1);
-	assert_widths(&tb, 40, 30, 5, 1);
-	assert_widths(&tb, 39, 29, 5, 1);
-	assert_widths(&tb, 20, 10, 5, 1);
+	assert_widths(&tb, 41, 30, 5, 1);
+	assert_widths(&tb, 40, 29, 5, 1);
+	assert_widths(&tb, 21, 10, 5, 1);
 }
 
 static void less_needed_columns_go_first(void **state)
@@ -115,7 +115,7 @@ static void each_line_is_aligned_whatever_is_in_it(void **state)
 {
 	struct table tb = table_of(name_count_note, 3);
 
-	for (size_t width = 20; width <= 60; width++)
+	for (size_t width = 21; width <= 60; width++)
 		for (int ascii = 0; ascii < 2; ascii++) {
 			uint16_t widths[TABLE_COLUMNS_MAX];
 			struct strbuf out;
@@ -129,7 +129,7 @@ static void each_line_is_aligned_whatever_is_in_it(void **state)
 
 				/* The last column, one wide and never empty, ends every line at the same place. */
 				assert_true(utf8_is_valid(s, n));
-				assert_int_equal(utf8_columnsn(s, n), 2 + widths[0] + 1 + widths[1] + 1 + widths[2]);
+				assert_int_equal(utf8_columnsn(s, n), 2 + widths[0] + 1 + widths[1] + 2 + widths[2]);
 				for (size_t i = 0; i < n; i++)
 					assert_true((unsigned char)s[i] >= 0x20 && s[i] != 0x7f && (!ascii || (unsigned char)s[i] < 0x80));
 				s += n + 1;
@@ -145,19 +145,19 @@ static void text_is_as_it_was_drawn(void **state)
 	struct strbuf out;
 
 	strbuf_init(&out);
-	table_print(&tb, 30, 0, 5, false, &out);
+	table_print(&tb, 31, 0, 5, false, &out);
 	assert_string_equal(out.s,
-		"  NAME                 COUNT N\n"
-		"  plain                    1 a\n"
-		"  esc^[[31mred            22 b\n"
-		"m tab^Ihere              333 c\n"
-		"  bad\\xFF\\xFE utf8         4 d\n"
-		"  \xe6\x9d\xb1\xe4\xba\xac.topic              55 e\n");
+		"  NAME                 COUNT  N\n"
+		"  plain                    1  a\n"
+		"  esc^[[31mred            22  b\n"
+		"m tab^Ihere              333  c\n"
+		"  bad\\xFF\\xFE utf8         4  d\n"
+		"  \xe6\x9d\xb1\xe4\xba\xac.topic              55  e\n");
 	strbuf_clear(&out);
-	table_print(&tb, 24, 9, 5, true, &out);
+	table_print(&tb, 25, 9, 5, true, &out);
 	assert_string_equal(out.s,
-		"  NAME           COUNT N\n"
-		"  name.of.249.a$     9 j\n");
+		"  NAME           COUNT  N\n"
+		"  name.of.249.a$     9  j\n");
 	strbuf_fini(&out);
 }
 
@@ -224,21 +224,25 @@ static void zero_of_a_count_is_dim(void **state)
 	arena_free(&ar);
 }
 
+static const char *fitted(const char *text, size_t width, bool is_ascii, struct arena *ar)
+{
+	const struct column path = { "DIR", "dir", .min = 10, .max = 30, .is_name = true };
+	const struct table tb = { .cols = &path, .n_cols = 1, .names.is_ascii = is_ascii };
+
+	return table_fit(&tb, 0, cell_of(CELL_NORMAL, text), width, ar).text;
+}
+
 static void of_a_path_that_does_not_fit_the_end_is_shown(void **state)
 {
-	const struct column path = { "DIR", "dir", .min = 10, .max = 30, .is_path = true }, name = { "NAME", "name", .min = 10, .max = 30 };
-	char buf[TABLE_CUT_MAX], longest[5000];
+	struct arena *ar = arena_new(0);
 
-	assert_string_equal(table_cut(&path, "/data/d1", 10, 0, false, buf), "/data/d1");
-	assert_string_equal(table_cut(&path, "/srv/kafka/broker-1/d1", 13, 0, false, buf), "\u2026/broker-1/d1");
-	assert_string_equal(table_cut(&path, "/srv/kafka/broker-1/d1", 13, 0, true, buf), "$/broker-1/d1");
-	assert_string_equal(table_cut(&name, "/srv/kafka/broker-1/d1", 13, 0, false, buf), "/srv/kafka/broker-1/d1");
-	assert_string_equal(table_cut(&path, "/srv/gr\u00f6\u00dfe", 4, 0, false, buf), "\u2026\u00f6\u00dfe");
-	memset(longest, 'x', sizeof(longest));
-	longest[sizeof(longest) - 1] = '\0';
-	assert_int_equal(utf8_columns(table_cut(&path, longest, 20, 0, false, buf)), 20);
+	assert_string_equal(fitted("/data/d1", 10, false, ar), "/data/d1");
+	assert_string_equal(fitted("/srv/kafka/broker-1/d1", 13, false, ar), "\u2026broker-1/d1");
+	assert_string_equal(fitted("/srv/kafka/broker-1/d1", 13, true, ar), "$broker-1/d1");
+	assert_int_equal(utf8_columns(fitted(arena_printf(ar, "/%05000d", 0), 20, false, ar)), 20);
 	for (size_t k = 0; k < HOSTILE; k++)
-		assert_non_null(table_cut(&path, hostile[k][0], 3, 0, false, buf));
+		assert_non_null(fitted(hostile[k][0], 9, false, ar));
+	arena_free(&ar);
 }
 
 static const char *const formulas[] = { "=1+1", "+a", "-a", "@a", " =a", "\"=a\"", "-", "-12", "a=b", "a,b;=c" };

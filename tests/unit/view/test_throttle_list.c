@@ -80,12 +80,12 @@ static void leftover_throttles_come_first_and_others_may_be_permanent(void **sta
 	look(&li, "", -1);
 	assert_string_equal(li.tb->title, "5 throttles, 2 leftover");
 	assert_rows(&li,
-		"  APPLIES TO             VALUE    MOVES SETTING\n"
-		"  broker 2           1.0 MiB/s leftover follower.replication.throttled.rate\n"
-		"  topic b           2 replicas leftover follower.replication.throttled.replicas\n"
-		"  broker 4               5 B/s        0 replica.alter.log.dirs.io.max.bytes.per.second\n"
-		"  broker 3           1.0 MiB/s        1 follower.replication.throttled.rate\n"
-		"  topic a            1 replica        1 follower.replication.throttled.replicas\n");
+		"  APPLIES TO             VALUE    MOVES  SETTING\n"
+		"  broker 2           1.0 MiB/s leftover  follower.replication.throttled.rate\n"
+		"  topic b           2 replicas leftover  follower.replication.throttled.replicas\n"
+		"  broker 4               5 B/s        0  replica.alter.log.dirs.io.max.bytes.per.second\n"
+		"  broker 3           1.0 MiB/s        1  follower.replication.throttled.rate\n"
+		"  topic a            1 replica        1  follower.replication.throttled.replicas\n");
 	look(&li, "leftover topic", -1);
 	assert_int_equal(li.tb->n_rows, 1);
 	look(&li, "nothing", -1);
@@ -144,8 +144,8 @@ static void a_default_rate_has_no_effect_on_old_brokers(void **state)
 	fixture_said(li.fx, "settings 4 inter.broker.protocol.version=2.8\n");
 	look(&li, "", -1);
 	assert_rows(&li,
-		"  APPLIES TO             VALUE    MOVES SETTING\n"
-		"  all brokers        no effect        0 follower.replication.throttled.rate\n");
+		"  APPLIES TO             VALUE    MOVES  SETTING\n"
+		"  all brokers        no effect        0  follower.replication.throttled.rate\n");
 	shown_free(&li);
 }
 

@@ -64,13 +64,13 @@ static void fixture_a_at_80_columns(void **state)
 	assert_string_equal(view_table(vm)->title, "2 partitions under-replicated; broker 5 down since 22:13:22 or earlier; 6 topics, 11 partitions");
 	assert_string_equal(view_table(vm)->sort_text, "worst, then name");
 	assert_text(vm, 80,
-		"  TOPIC              PARTS  RF STATE        FOR  URP OFFL     SIZE  AGE\n"
-		"  legacy.audit           2   2 under          ?    2    0        ?  13s\n"
-		"  __consumer_offsets     2   3 ok             -    0    0        ?   8s\n"
-		"  orders                 3   3 ok             -    0    0        ?  22s\n"
-		"  payments.eu            2   2 ok             -    0    0        ?  18s\n"
-		"  payments_eu            1   2 ok             -    0    0        ?  15s\n"
-		"  tmp-load-01            1   1 ok             -    0    0        ?  10s\n");
+		"  TOPIC              PARTS  RF  STATE        FOR  URP OFFL     SIZE  AGE\n"
+		"  legacy.audit           2   2  under          ?    2    0        ?  13s\n"
+		"  __consumer_offsets     2   3  ok             -    0    0        ?   8s\n"
+		"  orders                 3   3  ok             -    0    0        ?  22s\n"
+		"  payments.eu            2   2  ok             -    0    0        ?  18s\n"
+		"  payments_eu            1   2  ok             -    0    0        ?  15s\n"
+		"  tmp-load-01            1   1  ok             -    0    0        ?  10s\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -84,13 +84,13 @@ static void fixture_a_at_160_columns(void **state)
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
 	update(vm, fx, &qu);
 	assert_text(vm, 160,
-		"  TOPIC              PARTS  RF STATE        FOR  URP OFFL     SIZE  AGE WORST ISR     LEADERS OVERR TOPIC ID               CHANGED\n"
-		"  legacy.audit           2   2 under          ?    2    0        ?  13s       1/2   2 brokers     0 5vJ1kqUqTfW0pJm3c9b2Aw     11s\n"
-		"  __consumer_offsets     2   3 ok             -    0    0        ?   8s       3/3   2 brokers     0 -                           6s\n"
-		"  orders                 3   3 ok             -    0    0        ?  22s       3/3   3 brokers     1 Q2hlY2tNZUlmWW91Q2FuIQ      5s\n"
-		"  payments.eu            2   2 ok             -    0    0        ?  18s       2/2   2 brokers     0 -                          16s\n"
-		"  payments_eu            1   2 ok             -    0    0        ?  15s       2/2    1 broker     0 -                          14s\n"
-		"  tmp-load-01            1   1 ok             -    0    0        ?  10s       1/1    1 broker     0 -                           9s\n");
+		"  TOPIC              PARTS  RF  STATE        FOR  URP OFFL     SIZE  AGE WORST ISR     LEADERS OVERR  TOPIC ID               CHANGED\n"
+		"  legacy.audit           2   2  under          ?    2    0        ?  13s       1/2   2 brokers     0  5vJ1kqUqTfW0pJm3c9b2Aw     11s\n"
+		"  __consumer_offsets     2   3  ok             -    0    0        ?   8s       3/3   2 brokers     0  -                           6s\n"
+		"  orders                 3   3  ok             -    0    0        ?  22s       3/3   3 brokers     1  Q2hlY2tNZUlmWW91Q2FuIQ      5s\n"
+		"  payments.eu            2   2  ok             -    0    0        ?  18s       2/2   2 brokers     0  -                          16s\n"
+		"  payments_eu            1   2  ok             -    0    0        ?  15s       2/2    1 broker     0  -                          14s\n"
+		"  tmp-load-01            1   1  ok             -    0    0        ?  10s       1/1    1 broker     0  -                           9s\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -129,16 +129,16 @@ static void what_is_not_read_yet_is_a_question_mark(void **state)
 	fixture_children(fx, "/brokers/topics", topics);
 	update(vm, fx, &qu);
 	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL\n"
-		"  a            ?   ? ?              ?    ?    ?\n"
-		"  b            ?   ? ?              ?    ?    ?\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
+		"  a            ?   ?  ?              ?    ?    ?\n"
+		"  b            ?   ?  ?              ?    ?    ?\n");
 	fixture_znode(fx, "/brokers/topics/b", "{\"version\":1,\"partitions\":{\"0\":[1,2],\"1\":[2,1]}}");
 	set_state(fx, "b", 0, 1, "1");
 	update(vm, fx, &qu);
 	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL\n"
-		"  b            2   2 under          ?   1?    ?\n"
-		"  a            ?   ? ?              ?    ?    ?\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
+		"  b            2   2  under          ?   1?    ?\n"
+		"  a            ?   ?  ?              ?    ?    ?\n");
 	memset(&ro, 0, sizeof(ro));
 	view_table(vm)->fill(view_table(vm), 1, &ro, ar);
 	assert_int_equal(ro.cells[1].style, CELL_DIM);
@@ -160,9 +160,9 @@ static void an_unreadable_topic_is_shown_as_such(void **state)
 	fixture_unreadable(fx, "/brokers/topics/good/partitions/0/state", "no permission to read it");
 	update(vm, fx, &qu);
 	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL\n"
-		"  bad          ?   ? unreadable     ?    ?    ?\n"
-		"  good         1   1 unreadable     ?    ?    ?\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
+		"  bad          ?   ?  unreadable     ?    ?    ?\n"
+		"  good         1   1  unreadable     ?    ?    ?\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -183,9 +183,9 @@ static void without_the_list_of_brokers_nothing_is_well(void **state)
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->title, "1 partition offline; 1 under min ISR; 2 topics, 3 partitions");
 	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL\n"
-		"  b            2   1 offline        ?    0   1?\n"
-		"  a            1   1 ?              ?    0    ?\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
+		"  b            2   1  offline        ?    0   1?\n"
+		"  a            1   1  ?              ?    0    ?\n");
 	set_state(fx, "b", 1, 1, "1");
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->title, "2 topics, 3 partitions");
@@ -215,9 +215,9 @@ static void what_is_not_all_read_is_not_all_in_sync(void **state)
 	set_state(fx, "b", 0, 1, "1");
 	update(vm, fx, &qu);
 	assert_text(vm, 90,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL     SIZE  AGE WORST ISR     LEADERS OVERR\n"
-		"  a            1   1 ok             -    0    0        ?   4s       1/1    1 broker     ?\n"
-		"  b            2   1 ?              ?    ?    ?        ?   1s      1/1?   1? broker     ?\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL     SIZE  AGE WORST ISR     LEADERS OVERR\n"
+		"  a            1   1  ok             -    0    0        ?   4s       1/1    1 broker     ?\n"
+		"  b            2   1  ?              ?    ?    ?        ?   1s      1/1?   1? broker     ?\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -273,8 +273,8 @@ static void for_is_the_time_of_the_state_that_is_named(void **state)
 	fx->at += 300 * 1000;
 	update(vm, fx, &qu);
 	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL\n"
-		"  a            1   3 under-min     5m    1    0\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
+		"  a            1   3  under-min     5m    1    0\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -561,17 +561,17 @@ static void sizes_are_open_until_every_broker_of_a_topic_has_told(void **state)
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->sort_text, "by SIZE, then name");
 	assert_text(vm, 64,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL     SIZE  AGE\n"
-		"  b            1   2 ok             -    0    0 4.0 KiB?  15s\n"
-		"  a            1   1 ok             -    0    0  1.0 KiB  17s\n"
-		"  c            1   1 ok             -    0    0        ?  13s\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL     SIZE  AGE\n"
+		"  b            1   2  ok             -    0    0 4.0 KiB?  15s\n"
+		"  a            1   1  ok             -    0    0  1.0 KiB  17s\n"
+		"  c            1   1  ok             -    0    0        ?  13s\n");
 	fixture_said(fx, "link 2 up\ndir /d\nholds b 0 size=4096\nholds c 0 size=1048576\ndisks 2\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 64,
-		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL     SIZE  AGE\n"
-		"  c            1   1 ok             -    0    0  1.0 MiB  18s\n"
-		"  b            1   2 ok             -    0    0  8.0 KiB  20s\n"
-		"  a            1   1 ok             -    0    0  1.0 KiB  22s\n");
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL     SIZE  AGE\n"
+		"  c            1   1  ok             -    0    0  1.0 MiB  18s\n"
+		"  b            1   2  ok             -    0    0  8.0 KiB  20s\n"
+		"  a            1   1  ok             -    0    0  1.0 KiB  22s\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }

@@ -662,6 +662,12 @@ struct command_words deletion_confirmation(const struct command *cm, const struc
 		is_one ? "Type the topic's name to %s it: " : "Type how many topics to %s: ", verb);
 	words.answer_name = is_one ? "the topic's name" : "the number of topics";
 	words.answer = is_one ? cm->items[0].name : arena_printf(ar, "%zu", cm->n_items);
+	if (is_one)
+		words.part = name_part_of(fa->cl, words.answer, ar);
+	if (words.part.text) {
+		words.question = arena_printf(ar, "Type %s to %s it: ", words.part.text, verb);
+		words.answer_name = words.part.text;
+	}
 	if (policy_is_many(fa->po, cm->n_items, sum.partitions, fa->cl->n_partitions))
 		words.cluster = command_cluster_name(ar, fa);
 	return words;

@@ -23,6 +23,26 @@ static bool is_demoted(const struct plan_check *ck, int32_t id)
 	return ids_has(ck->plan->goal.demoted.v, ck->plan->goal.demoted.n, id);
 }
 
+/* If the entry names no log dir, that is certain only when the goal excludes all of them. */
+static bool enters_excluded_dir(const struct entry_diff *df, const struct goal *goal, size_t i)
+{
+	int32_t id = df->entry->replicas[i];
+	const char *path = plan_dir(df->entry, i);
+
+	if (goal->n_excluded_dirs == 0 || !(diff_adds(df, i) || diff_changes_dir(df, i)))
+		return false;
+	if (path)
+		return goal_excludes_dir(goal, id, path);
+	const struct broker *br = cluster_broker_find(df->cl, id);
+
+	if (!br || !br->disks)
+		return false;
+	for (size_t k = 0; k < br->disks->n_dirs; k++)
+		if (!goal_excludes_dir(goal, id, br->disks->dirs[k].path))
+			return false;
+	return true;
+}
+
 static void check_limits(
 	struct report *rp, const struct entry_diff *df, const struct goal *goal, size_t i)
 {
@@ -38,6 +58,11 @@ static void check_limits(
 		REPORT_MISSED(rp, df, id, arena_printf(rp->ar, "%d is no target", id),
 			"Broker %d gets a replica, although the goal doesn't allow it as a target. "
 			"To avoid that, edit the row.",
+			id);
+	else if (enters_excluded_dir(df, goal, i))
+		REPORT_MISSED(rp, df, id, "excluded log dir",
+			"Broker %d gets a replica in a log dir that the goal excludes. Choose "
+			"another log dir or broker.",
 			id);
 }
 

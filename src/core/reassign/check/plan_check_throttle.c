@@ -151,11 +151,13 @@ static void check_rates_readable(struct report *rp, const struct plan_check *ck)
 #define WAYS_OUT \
 	"A run could neither confirm nor restore it. Allow kafops to read /config/brokers " \
 	"(--zk-auth), or from Kafka 2.5.1 on allow it DescribeConfigs on the cluster. To copy " \
-	"at full speed, use "
+	"at full speed, "
 	report_brokers(rp, KIND_THROTTLE_UNREADABLE, &copying, "Can't read the throttle of",
-		WAYS_OUT "--throttle none.");
+		plan_term(ck->fa, WAYS_OUT "use --throttle none.",
+			WAYS_OUT "type none in the field Throttle."));
 	report_brokers(rp, KIND_THROTTLE_UNREADABLE, &moving, "Can't read the log-dir throttle of",
-		WAYS_OUT "--replica-alter-log-dirs-throttle none.");
+		plan_term(ck->fa, WAYS_OUT "use --replica-alter-log-dirs-throttle none.",
+			WAYS_OUT "type none in the field Log dirs."));
 #undef WAYS_OUT
 }
 
@@ -201,13 +203,15 @@ static void check_lists(struct report *rp, const struct plan_check *ck, const st
 	if (tp->config_fact.know == KNOW_UNREADABLE)
 		REPORT(rp, KIND_THROTTLE_UNREADABLE, BROKER_NONE, NULL,
 			"Can't read the topic's config, so a run can't throttle its replicas. "
-			"%s. To copy at full speed, use --throttle none.",
+			"%s. To copy at full speed, %s.",
 			topic_config_is_broken(tp)
 				? arena_printf(rp->ar,
 					  "Repair /config/topics/%s, or allow kafops to read it "
 					  "(--zk-auth)",
 					  tp->name)
-				: arena_printf(rp->ar, "Cause: %s", why_text(tp->config_why)));
+				: arena_printf(rp->ar, "Cause: %s", why_text(tp->config_why)),
+			plan_term(
+				ck->fa, "use --throttle none", "type none in the field Throttle"));
 	if (fails_on_a_target(ck, list_text(tp, THROTTLE_LEADER_LIST)))
 		report_list(rp, ck, tp, THROTTLE_LEADER_LIST);
 	if (followers && !throttle_list_parse(followers, &list))

@@ -70,8 +70,9 @@ static void check_other_moves(struct report *rp, const struct plan_check *ck)
 	if (n > 0)
 		REPORT(rp, KIND_OTHER_MOVES, BROKER_NONE, NULL,
 			"Kafka is reassigning %s now. The forecast time doesn't include what is "
-			"left to copy. To run the plan at the same time, you need --additional.",
-			partitions_text(rp, n));
+			"left to copy. To run the plan at the same time, %s.",
+			partitions_text(rp, n),
+			plan_term(ck->fa, "you need --additional", "check the box Others"));
 }
 
 /* Names an internal topic if there is one, because the operator may not have thought of it. */
@@ -100,7 +101,8 @@ static void check_fewer_replicas(struct report *rp, const struct plan_check *ck)
 		n_topics > 1 ? str_counted(rp->ar, n_topics, "topic") : "topic",
 		n_topics > 1 ? ", including" : "", example ? example->name : "?",
 		n_topics > 1 && only && only->factor > 0
-			? " To change only some topics, select them (--topic)."
+			? plan_term(ck->fa, " To change only some topics, select them (--topic).",
+				  " To change only some topics, use the field Topics.")
 			: "");
 }
 
@@ -294,9 +296,13 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 			  "and have room now."
 			: "Not checked: whether the log dirs exist, are online and have room now, "
 			  "and whether they have old copies, which can expose data.");
-	report_brokers(rp, KIND_VOLUME_UNKNOWN, &no_volume, "The disk size is unknown on",
-		"Not checked: whether the copies fit. Before Kafka 3.3, give the size with "
-		"--log-dir-size.");
+	report_brokers(rp, ck->fa->is_in_form ? KIND_VOLUME_CAVEAT : KIND_VOLUME_UNKNOWN,
+		&no_volume, "The disk size is unknown on",
+		plan_term(ck->fa,
+			"Not checked: whether the copies fit. Before Kafka 3.3, give the size with "
+			"--log-dir-size.",
+			"Not checked: whether the copies fit. Before Kafka 3.3, the profile can "
+			"give the size."));
 	report_brokers(rp, KIND_TARGET_HAS_OFFLINE_DIR, &offline, "A log dir is offline on",
 		"New replicas go to the other log dirs and can't be moved between them.");
 	report_brokers(rp, KIND_DIRS_UNSUPPORTED, &unsupported,
@@ -316,7 +322,8 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 {
 	struct ids old = { 0 };
 
-	if (ck->fa->is_for_run || !behaviour_of(ck->fa->cl)->may_break_dir_moves)
+	if (ck->fa->is_for_run || ck->fa->is_in_form ||
+		!behaviour_of(ck->fa->cl)->may_break_dir_moves)
 		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];

@@ -12,10 +12,11 @@ enum { RECENT_MS = 7 * 24 * 3600 * 1000, NAMED_TOPICS_MAX = 8 };
 struct reversal {
 	struct plan *plan;
 	const struct goal *goal; /* of the plan */
-	const struct cluster *cl;
+	const struct plan_facts *fa;
 	const struct run_list *runs;
 	const struct run *run;
-	struct ids excluded; /* by the goal, and by the advice so far */
+	struct ids excluded;         /* by the goal, and by the advice so far */
+	struct strbuf excluded_dirs; /* likewise */
 };
 
 /* What a run's goal has relieved: a broker, its leaders, or one of its log dirs. */
@@ -103,7 +104,7 @@ static bool is_refilled_since(const struct reversal *rv, struct relief relief)
 			const struct run_part *part = &later->parts[i];
 
 			if (part->state == PART_DONE &&
-				refills(rv->cl, relief, part->original, &part->target))
+				refills(rv->fa->cl, relief, part->original, &part->target))
 				return true;
 		}
 	}
@@ -115,9 +116,29 @@ static const char *broker_advice(struct reversal *rv, int32_t id)
 	if (!goal_takes_limit(rv->goal->kind, LIMIT_EXCLUDE_BROKERS) ||
 		goal_names_target(rv->goal, id))
 		return arena_printf(rv->plan->ar, "leave broker %d out of the goal", id);
+	if (rv->fa->is_in_form)
+		return arena_printf(rv->plan->ar, "uncheck broker %d on the page Goal", id);
 	ids_add(&rv->excluded, id);
 	return arena_printf(rv->plan->ar, "plan with --exclude-brokers %s",
 		ids_text(rv->excluded.v, rv->excluded.n, rv->plan->ar));
+}
+
+/* A broker with one log dir is excluded as a whole. */
+static const char *relief_advice(struct reversal *rv, struct relief relief)
+{
+	const struct broker *br = cluster_broker_find(rv->fa->cl, relief.broker);
+	bool has_other_dir = relief.goal->dir && br && br->disks && br->disks->n_dirs > 1;
+	SCOPED_STRBUF(advice);
+
+	if (!has_other_dir || !goal_takes_limit(rv->goal->kind, LIMIT_EXCLUDE_DIRS))
+		return broker_advice(rv, relief.broker);
+	strbuf_printf(&rv->excluded_dirs, "%s%d:%s", rv->excluded_dirs.len > 0 ? "," : "",
+		relief.broker, relief.goal->dir);
+	if (rv->fa->is_in_form)
+		return arena_printf(rv->plan->ar, "set Avoid dirs to %s", rv->excluded_dirs.s);
+	strbuf_put(&advice, "plan with --exclude-log-dirs ");
+	strbuf_put_shell(&advice, rv->excluded_dirs.s);
+	return strbuf_to_arena(&advice, rv->plan->ar);
 }
 
 static void check_relief(struct reversal *rv, struct relief relief)
@@ -127,7 +148,7 @@ static void check_relief(struct reversal *rv, struct relief relief)
 	size_t n = 0;
 
 	for (size_t i = 0; i < plan->n; i++)
-		n += refills(rv->cl, relief, origin_of(&plan->v[i]), &plan->v[i]);
+		n += refills(rv->fa->cl, relief, origin_of(&plan->v[i]), &plan->v[i]);
 	if (n == 0 || is_refilled_since(rv, relief))
 		return;
 	const char *noun = relief.goal->kind == GOAL_DEMOTE ? "leader" : "replica";
@@ -137,8 +158,7 @@ static void check_relief(struct reversal *rv, struct relief relief)
 			"Run %s moved %ss off %sbroker %d, and this plan puts %s there. To avoid "
 			"that, %s.",
 			rv->run->id, noun, dir ? arena_printf(plan->ar, "log dir %s of ", dir) : "",
-			relief.broker, str_counted(plan->ar, n, noun),
-			broker_advice(rv, relief.broker)));
+			relief.broker, str_counted(plan->ar, n, noun), relief_advice(rv, relief)));
 }
 
 /* ---- partitions ---- */
@@ -196,6 +216,8 @@ static const char *topic_advice(const struct reversal *rv)
 			return "PATTERN";
 		pattern = pattern ? arena_printf(ar, "%s,%s", pattern, topic) : topic;
 	}
+	if (rv->fa->is_in_form)
+		return pattern;
 	strbuf_put_shell(&quoted, pattern);
 	return strbuf_to_arena(&quoted, ar);
 }
@@ -215,7 +237,7 @@ static void check_partitions(struct reversal *rv, const struct goal *goal)
 		const struct plan_entry *entry = &plan->v[i];
 		const struct run_part *part = run_find(rv->run, entry->topic, entry->partition);
 
-		if (part && !is_in_effect(rv->cl, part))
+		if (part && !is_in_effect(rv->fa->cl, part))
 			continue;
 		if (goal && goal->kind == GOAL_TO && !goal->had_replicas)
 			n += leaves_targets(rv->run, goal, entry);
@@ -226,9 +248,9 @@ static void check_partitions(struct reversal *rv, const struct goal *goal)
 		warn(rv, BROKER_NONE,
 			arena_printf(plan->ar,
 				"This plan undoes run %s for %s. To leave that run's topics as "
-				"they are, "
-				"plan with --exclude-topic %s",
+				"they are, %s %s",
 				rv->run->id, str_counted(plan->ar, n, "partition"),
+				plan_term(rv->fa, "plan with --exclude-topic", "set Except to"),
 				topic_advice(rv)));
 }
 
@@ -246,17 +268,20 @@ static void check_run(struct reversal *rv)
 		check_partitions(rv, NULL);
 }
 
-void reversal_check(struct plan *plan, const struct goal *goal, const struct cluster *cl,
-	const struct run_list *runs, wall_ms now)
+void reversal_check(struct plan *plan, const struct goal *goal, const struct plan_facts *fa,
+	const struct run_list *runs)
 {
-	struct reversal rv = { plan, goal, cl, .runs = runs };
+	struct reversal rv = { .plan = plan, .goal = goal, .fa = fa, .runs = runs };
 
 	for (uint32_t i = 0; i < goal->excluded.n; i++)
 		ids_add(&rv.excluded, goal->excluded.v[i]);
+	strbuf_init(&rv.excluded_dirs);
+	goal_put_excluded_dirs(&rv.excluded_dirs, goal);
 	for (size_t i = 0; runs && i < runs->n; i++) {
 		rv.run = runs->v[i].run;
-		if (matters(rv.run, cl, now) && !is_reported(plan, rv.run))
+		if (matters(rv.run, fa->cl, fa->now) && !is_reported(plan, rv.run))
 			check_run(&rv);
 	}
 	ids_fini(&rv.excluded);
+	strbuf_fini(&rv.excluded_dirs);
 }

@@ -130,9 +130,12 @@ void run_check_start(
 		run->settings.plan.parallel ? run->settings.plan.parallel : RUN_PARALLEL;
 	struct plan *moving = part_list_moving(NULL, fa->cl);
 	size_t n_unlisted = unlisted_moves(fa->cl, BROKER_NONE);
-	const char *advice = is_additional ? "This run adds to that load."
-					   : "Wait for the end, or use --additional.";
+	const char *advice = "Wait for the end, or use --additional.";
 
+	if (is_additional)
+		advice = "This run adds to that load.";
+	else if (fa->is_in_form)
+		advice = "Wait for the end, or check the box Others.";
 	part_check_cluster(out, fa->cl);
 	struct evidence probe = evidence_for(fa->cl, EVIDENCE_PROBE);
 
