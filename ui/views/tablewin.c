@@ -41,12 +41,19 @@ static bool tablewin_has_passed_heading(const struct tablewin *tw, const struct 
 	return tw->top > tb->heading && tw->top + 1 < tb->heading_end && tw->page > 1;
 }
 
-/* The line below the cursor's row may continue it, as a field's error does. */
+/* A field's error can be in the line below the field. */
 static size_t tablewin_last_line(const struct tablewin *tw, const struct table *tb)
 {
-	bool is_continued = tw->page > 1 && tw->row + 1 < tb->n_rows && !*tb->key(tb, tw->row + 1);
+	size_t next = tw->row + 1;
 
-	return tw->row + is_continued;
+	if (tw->page < 2 || next >= tb->n_rows || *tb->key(tb, next))
+		return tw->row;
+	struct arena *ar = arena_new(0);
+	struct row ro = table_row(tb, next, ar);
+	bool is_error = ro.is_wide && ro.cells[0].style == CELL_WRONG;
+
+	arena_free(&ar);
+	return is_error ? next : tw->row;
 }
 
 /* Keeps the cursor in the table, the top in bounds and the cursor in sight. */
