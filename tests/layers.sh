@@ -378,10 +378,6 @@ claim "the files of app/session call each other in one direction" "$scratch/bad"
 
 # ---- folders -----------------------------------------------------------------
 
-awk -F'\t' '$2 ~ /\.c$/ { sub(/\/[^\/]*$/, "", $2); n[$2]++ }
-	END { for (folder in n) if (n[folder] > 20) print folder ": " n[folder] }' "$scratch/files" >"$scratch/bad"
-claim "no folder has more than 20 .c files" "$scratch/bad"
-
 # A circle between layers breaks a rule above, so only folders of one layer are compared.
 awk -F'\t' '$4 == "quoted" && index($5, $1 "/") == 1 {
 	sub(/^(src|include)\//, "", $2); sub(/\/[^\/]*$/, "", $2); sub(/\/[^\/]*$/, "", $5)

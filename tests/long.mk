@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The long suites. scripts/check runs none of them. Each writes its file in tests/results.
+# The long suites. scripts/check runs none of them. Each writes its file in the build folder.
 # After the file's name come the variables that make a run partial; the suite's script explains them.
 LONG_SUITE = KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_builddir=$(abs_builddir) \
 	bash $(srcdir)/tests/lib/result.sh
@@ -74,6 +74,6 @@ bench: all tests/bench/goalbench tests/bench/mdserve tests/bench/zkread tests/be
 
 .PHONY: update-speed
 update-speed:
-	cd $(srcdir) && python3 -B tests/bench/publish.py tests/results/bench.txt doc/speed.md README.md
+	cd $(srcdir) && python3 -B tests/bench/publish.py $(abs_builddir)/bench.txt doc/speed.md README.md
 
-CLEANFILES += *-partial.txt
+CLEANFILES += *-partial.txt bench.txt fuzz.txt kill*.txt sim.txt soak.txt truth*.txt

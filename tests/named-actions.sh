@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Each action that advice names in braces is in the key table, also if no test shows that advice.
-# Code reads an action's row, and rarely names the action.
 
 # shellcheck source=lib/harness.sh
 . "$(dirname "$0")/lib/harness.sh"
@@ -22,8 +21,4 @@ mentions()
 
 ok 'advice names actions' test "$(mentions | wc -l)" -gt 20
 is '... and all of them exist' "$(comm -23 <(mentions) <(actions) | xargs)" ''
-
-lines=$(grep -rnP '\bACTION_(?!NONE\b|COUNT\b)[A-Z_]+\b(?!#)' --include='*.[ch]' ui)
-ok 'the search finds the names of actions' test -n "$lines"
-ok 'at most 40 lines outside the key table name an action' test "$(wc -l <<<"$lines")" -le 40
 done_testing

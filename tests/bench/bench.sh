@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# make bench: compares this program with the last release and with other tools. See tests/README.
+# make bench: compares this program with the last release and with other tools. See tests/README.md.
 #
 # From outside: BENCH (the parts to run), AGAINST (a commit instead of the last release), and
 # AGAINST_PROGRAM (a program that is already built, with the same options).

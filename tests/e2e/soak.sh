@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# A healthy cluster at work (528-healthy.sh), ten minutes for each version, and a summary for tests/results/soak.txt.
+# A healthy cluster at work (528-healthy.sh), ten minutes for each version, and a summary for the result file.
 #
 # From outside: SOAK_VERSIONS ("2.5.1 2.8.2 3.9.1"), SOAK_SECONDS (600), KEEP_TRACE (a file for the recording of one that fails).
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Judges what kafops says by the true state of a scripted cluster, in seeded histories. See tests/README.
+# Judges what kafops says by the true state of a scripted cluster, in seeded histories. See tests/README.md.
 #
 #   run.sh fixed   a few histories
 #   run.sh         `make truth-evidence`

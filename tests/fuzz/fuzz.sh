@@ -6,7 +6,7 @@
 #   FUZZ_RUNS     inputs each (10,000,000)
 #   FUZZ_JOBS     how many targets at a time (1)
 # Builds below the current folder in fuzz/, keeps the corpora that grew in fuzz/corpus. What goes to standard
-# output is what tests/results keeps: a line a target, with its inputs and seconds. The first input that fails
+# output is what the result file keeps: a line a target, with its inputs and seconds. The first input that fails
 # ends it all with status 1; it stays in fuzz/finding-TARGET-*.
 
 set -eu

@@ -4,7 +4,7 @@
 # tests/install/fresh.sh ROOT: follows the README and doc/install.md on a fresh Debian, with the last commit.
 # Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
 # Needs root and about 30 minutes. Kafka's jars are copied from this machine's cache.
-# Writes one file in tests/results for each Debian release.
+# Writes its result to the current folder, in one file for each Debian release.
 # FRESH_PARTS selects from the parts: clone (scripts/install) and packages (the demo, the tests and each package).
 
 if [ -f "${1:-}/etc/debian_version" ] && [ -z "${RESULT_NAME:-}" ]; then

@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 #
 # The library of the screen and end-to-end tests: checks, waits and a scratch folder here, the console in
-# terminal.sh, ZooKeeper and Kafka in cluster.sh. CONTRIBUTING.md#tests has examples.
+# terminal.sh, ZooKeeper and Kafka in cluster.sh. tests/README.md has examples.
 #
 # From outside: top_builddir (default: build/demo), KAFOPS (the program), WAIT (the limit of a wait
 # in seconds), STRICT (see in_time), KEEP=1 (keeps the scratch folder).

@@ -1,14 +1,13 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# result.sh NAME 'VARIABLE...' COMMAND...: runs a long suite and writes tests/results/NAME.txt.
+# result.sh NAME 'VARIABLE...' COMMAND...: runs a long suite and writes NAME.txt in the current folder.
 #
 # The file has the command, the commit, the date, the result and the figures. A figure is every line
 # of standard output that isn't TAP. Checks are only counted.
 #
 # If one of the VARIABLEs is set, or the suite skips a check, the run is partial. Its file is
-# NAME-partial.txt in the current folder, and tests/results doesn't change. An interrupted run
-# writes no file.
+# then NAME-partial.txt. An interrupted run writes no file.
 #
 # From outside: RESULT_COMMAND (what the user typed; default: make NAME).
 
@@ -21,9 +20,7 @@ for variable in $2; do
 done
 shift 2
 
-# The files of earlier suites don't count as a change of the sources.
 commit=$(sh "$top/scripts/commit" "$top")
-if git -C "$top" diff --quiet HEAD -- . ':!tests/results' 2>/dev/null; then commit=${commit%-dirty}; fi
 date=$(date -u +%FT%TZ)
 
 output=$(mktemp) || exit 1
@@ -44,7 +41,7 @@ read -r passed failed skipped missing < <(awk '
 result=passed
 [ "$status$failed$missing" = 000 ] || result=FAILED status=1
 [ $((passed + failed)) = 0 ] || result+=", $passed of $((passed + failed)) checks"
-file=$top/tests/results/$RESULT_NAME.txt
+file=$PWD/$RESULT_NAME.txt
 [ -z "$is_partial" ] || file=$PWD/$RESULT_NAME-partial.txt result="partial, $result"
 cpu=$(LC_ALL=C lscpu | sed -n '/^Model name:/{s/[^:]*: *//p;q}')
 {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Runs kafops without ZooKeeper against the scripted cluster. See CONTRIBUTING.md#a-scripted-test.
+# Runs kafops without ZooKeeper against the scripted cluster. See tests/README.md#a-scripted-test.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"

@@ -13,7 +13,7 @@ def note(text):
 
 
 def figure(text):
-    """Prints a line that tests/results keeps."""
+    """Prints a line that the suite's result file keeps."""
     print(text, flush=True)
 
 

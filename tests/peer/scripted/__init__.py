@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The scripted cluster, whose state is data. See CONTRIBUTING.md#a-scripted-test."""
+"""The scripted cluster, whose state is data. See tests/README.md#a-scripted-test."""
