@@ -23,6 +23,8 @@ void console_marks_show(struct console *co)
 /* Without a selection, that filter would leave an empty list. */
 static void show_all_again(struct console *co)
 {
+	if (str_same(co->topic_filter, ONLY_SELECTED))
+		co->topic_filter[0] = '\0';
 	for (size_t i = 0; i < co->st.n; i++) {
 		struct screen *sc = co->st.v[i];
 
