@@ -122,7 +122,7 @@ need_packages()
     [ -n "$missing" ] || return 0
     install="apt-get install -y --no-install-recommends $missing"
     if [ "$(id -u)" != 0 ]; then
-        if ! command -v sudo >/dev/null; then
+        if ! command -v sudo >/dev/null || ! sudo true; then
             die "Debian packages are missing. Run this as root, then start ${0##*/} again:
 
     apt-get update && $install

@@ -35,6 +35,21 @@ require=(env PATH="$scratch/fake:$PATH" "$top_srcdir/scripts/require")
 ok 'make deb names the package that it lacks' says_once 'install debhelper' 1 "${require[@]}" deb
 ok '... and so does make release' says_once 'install libzstd-dev' 1 "${require[@]}" release
 
+cp "$top_srcdir/configure.ac" "$public"
+mkdir -m 777 "$public/open"
+# fake SYSTEM PROGRAM LINE: that system's PROGRAM runs this shell line.
+fake() { printf '#!/bin/sh\n%s\n' "$3" | install -D -m 755 /dev/stdin "$public/$1/$2"; }
+install_on() { "${user[@]}" env PATH="$public/$1:$PATH" "$public/scripts/install" "$public/open"; }
+fake redhat autoconf 'echo "autoconf (GNU Autoconf) 2.69"'
+fake ubuntu pkg-config false
+fake ubuntu apt-cache 'echo "Version: 1.8.0-1build1"'
+fake guarded dpkg-query false
+fake guarded sudo false
+chmod -R a+rX "$public"
+ok 'an old Autoconf is named before any work' grep -q 'Autoconf 2.69, but kafops needs 2.71' <(install_on redhat 2>&1)
+ok '... and so is an old librdkafka, with the way that works' grep -qz 'librdkafka 1.8.0.*make release' <(install_on ubuntu 2>&1)
+ok 'a user whom sudo refuses gets the command for root' grep -qz 'Run this as root.*apt-get install' <(install_on guarded 2>&1)
+
 if [ "$top_builddir" -ef "$top_srcdir/build/demo" ]; then
     must env -C "$scratch" "$installer" new/prefix
     brokers_up orders
