@@ -13,6 +13,9 @@ contained() { isolated "${container[@]}" "$@" </dev/null >answer.log 2>&1 || { d
 items() { isolated "${container[@]}" "${@:2}" --json </dev/null | jq -r ".items[] | $1"; }
 
 image_open "$top_builddir" "$(uname -m)"
+blobs=$(cd layout && jq -r '.manifests[0].digest' index.json | sed 's,:,/,; s,^,blobs/,' |
+    xargs jq -r '.config.digest, .layers[].digest | "blobs/" + sub(":"; "/")')
+is "Docker's manifest names the same config and layer" "$(jq -r '.[0] | .Config, .Layers[]' layout/manifest.json)" "${blobs:-none}"
 container_new first
 is 'the user is not root' "$container_user" 65532:65532
 is '... and can write only to /state' "$(find "$root" \( ! -user 0 -o -perm /022 \) -printf '/%P\n')" /state
