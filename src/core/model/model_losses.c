@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the signs of lost records. doc/monitoring.md#lost-data says what these rules can miss. */
+/*
+ * Finds the signs of lost records. In doubt, it reports nothing: if it may have missed another
+ * election, doesn't know the eligible replicas, or cleanup can explain a shorter copy. Cleanup is
+ * also assumed for a copy that has shrunk while its broker ran. doc/events.md#lost-data lists the
+ * false alarms that remain.
+ */
 #include <string.h>
 
 #include "base/str.h"

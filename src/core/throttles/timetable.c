@@ -131,6 +131,7 @@ static int64_t local_offset(int64_t seconds)
 	return localtime_r(&time, &tm) ? tm.tm_gmtoff : 0;
 }
 
+/* The text has the clock changes of the next three years (ZONE_DAYS), and no later ones. */
 const char *timetable_local_zone(wall_ms now, struct arena *ar)
 {
 	int64_t at = now.ms / 1000 - DAY_S, end = at + (int64_t)ZONE_DAYS * DAY_S;

@@ -1,7 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A fact has changed if it differs from the saved one, or if ZooKeeper has written it in the gap.
- * Only ZooKeeper knows when. doc/monitoring.md#gaps says what each source remembers.
+ *
+ * ZooKeeper dates only the last write of a node. It doesn't show whether the leader or the ISR
+ * changed, or whether a broker restarted or only lost its session. A partition with its only
+ * replica on a restarted broker counts as offline until the broker's return.
+ *
+ * The saved state has old values and deleted topics, but gives only a range of times. A change that
+ * was undone shows only if it raised a leader epoch. A pause under SHORTEST_GAP_MS can hide such a
+ * change, and is a gap only between two processes, if something changed.
  */
 #include "core/timeline/reconstruct.h"
 

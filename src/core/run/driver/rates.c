@@ -1,5 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sets and restores the rates of a run's target brokers, and shares them with other runs. */
+/*
+ * Sets and restores the rates of a run's target brokers, and shares them with other runs.
+ *
+ * A leader gets no rate: it would also count what in-sync followers fetch, and could starve the
+ * copy. Two runs can leave a rate behind if their facts are more than LAG_MS late. A resumed run
+ * can leave one if the clock has jumped forward.
+ */
 #include <inttypes.h>
 #include <string.h>
 
