@@ -101,7 +101,7 @@ PAUSE=0.5 poll server_forgot "$(session_of a)"
 slept_enough() { [ $(($(now_ms) - before)) -gt 10000 ]; }
 poll slept_enough
 kill -CONT "${dump_pid[a]}"
-ok 'a sleep past the time-out is an expired session (ZS-01)' seen a 'conn: present state=connecting loss=expired'
+ok 'a sleep past the time-out is an expired session' seen a 'conn: present state=connecting loss=expired'
 ok 'it recovers by itself' seen a 'e[5-9] loaded: present'
 ok '... with what changed meanwhile' seen a 'e[5-9] state new 0: present leader=2 epoch=10'
 mark a

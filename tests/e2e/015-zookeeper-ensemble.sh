@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The ZooKeeper adapter with an ensemble that has no four letter words (ZS-19) and loses its
-# quorum (ZS-12).
+# The ZooKeeper adapter with an ensemble that has no four letter words and loses its
+# quorum.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -14,7 +14,7 @@ zk_up --zk-ensemble 3 --zk-set 4lw.commands.whitelist=srvr \
 zkseed "$KAFOPS_ZK" seed --topics 3 --partitions 1
 dump strict "$KAFOPS_ZK" --timeout 20000
 dump lenient "$KAFOPS_ZK" --timeout 20000 --allow-readonly
-ok 'an ensemble without four letter words is read (ZS-19)' \
+ok 'an ensemble without four letter words is read' \
     eval 'seen strict " loaded: present" && seen lenient " loaded: present"'
 isolated "$KAFOPS" info --zookeeper "$KAFOPS_ZK" --from zookeeper --json >"$scratch/info.log"
 is 'info has no warning about one ensemble' "$? $(jq -c .warnings "$scratch/info.log")" '0 []'

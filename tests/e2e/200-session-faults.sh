@@ -3,7 +3,7 @@
 #
 # The console and a ZooKeeper that goes wrong: restarted, silent, session
 # expired, chroot deleted. It says so in time, keeps what it knew, and comes back by itself with what
-# changed meanwhile. The public cases ZS-01 and ZS-02 are among these.
+# changed meanwhile.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -63,18 +63,18 @@ ok 'a silent server is STALE within two thirds of the time-out and 1 s' within 3
 sandbox resume-zk
 ok 'and live again when it answers' wait_text -E 'live .*ms'
 
-# ZS-01: the process slept longer than the session time-out.
+# The process slept longer than the session time-out.
 pid=$(console_pid) sessions=$(sessions_in "$scratch/console.log" | wc -l)
 kill -STOP "$pid"
 make_topic made.asleep
 sandbox expire "$(grep -oE 'session 0x[0-9a-f]+' "$scratch/console.log" | tail -1 | cut -d' ' -f2)"
-ok 'ZS-01: the console has slept' grep -q '^State:.T' "/proc/$pid/status"
+ok 'the console has slept' grep -q '^State:.T' "/proc/$pid/status"
 kill -CONT "$pid"
 has_new_session() { [ "$(sessions_in "$scratch/console.log" | wc -l)" -gt "$sessions" ]; }
 poll has_new_session
 keys C-l # until then, the screen is from before the sleep
-ok 'ZS-01: after an expired session it is live again' wait_text -E 'live .*ms'
-ok 'ZS-01: with what changed while it slept' wait_text -E 'made\.asleep +1 +2 +ok'
+ok 'after an expired session it is live again' wait_text -E 'live .*ms'
+ok 'with what changed while it slept' wait_text -E 'made\.asleep +1 +2 +ok'
 
 # The chroot is deleted and made again.
 batch 'delete-r|/kafka'
@@ -85,6 +85,13 @@ ok 'made again, it is read again' wait_text -E 'made\.again +1 +2 +ok'
 ok 'and what is not there any more is gone' wait_gone -E 'made\.asleep'
 keys q
 ok 'q ends the console' ended_with 0
+
+# The terminal closes, as when ssh loses its connection. An expiry is logged as a close too, so the wait ends before the time-out.
+console_start --zookeeper "$servers/kafka" --zk-session-timeout 20s
+wait_text -E 'live .*ms'
+session=$(grep -oE 'session 0x[0-9a-f]+ up' "$scratch/console.log" | tail -1 | cut -d' ' -f2)
+terminals_stop
+ok 'a console that loses its terminal closes its session' holds_within 10 only_made_and_closed "$session"
 
 # Starting where nothing answers.
 free=127.0.0.1:1

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The console and an ensemble that does not do all it could: no four letter words (ZS-19), and a server cut off from its
-# quorum that still answers (ZS-12).
+# The console and an ensemble that does not do all it could: no four letter words, and a server cut off from its
+# quorum that still answers.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -19,48 +19,48 @@ zk_up --zk-ensemble 3 --zk-set 4lw.commands.whitelist= --zk-jvm -Dreadonlymode.e
 sed 's,^,create-r\t/kafka,' "$top_srcdir/tests/cases/fixture-a.zktree" >"$scratch/seed"
 sandbox zk-batch "$scratch/seed" >/dev/null
 
-# ZS-19. (srvr and, for read-only servers, isro are let through by every server.)
-ok 'ZS-19: the servers allow no four letter word' eval 'sandbox zk-4lw mntr 1 | grep -q "not in the whitelist"'
+# Every server allows srvr, and a read-only server also allows isro.
+ok 'the servers allow no four letter word' eval 'sandbox zk-4lw mntr 1 | grep -q "not in the whitelist"'
 asked=$(words_asked)
-ok 'ZS-19: one that is asked is counted' test "$asked" -gt 0
+ok 'one that is asked is counted' test "$asked" -gt 0
 console_start --zookeeper "$KAFOPS_ZK/kafka" --zk-allow-read-only-server
-ok 'ZS-19: the console is live' wait_text -E 'live .*ms'
-ok 'ZS-19: and shows the topics' wait_text -E 'payments\.eu +2 +2 +ok'
+ok 'the console is live' wait_text -E 'live .*ms'
+ok 'and shows the topics' wait_text -E 'payments\.eu +2 +2 +ok'
 keys 3
-ok 'ZS-19: and the brokers' wait_text -E 'b1\.example'
+ok 'and the brokers' wait_text -E 'b1\.example'
 keys 2
-ok 'ZS-19: batch reads all' eval 'topics --json | jq ".complete and (.warnings | length) == 0" | grep -qx true'
-ok 'ZS-19: nothing is said of four letter words' eval 'screen_lacks -E "4lw|four|allowed|whitelist" && ! grep -Ei "4lw|four letter|whitelist" "$scratch/err" "$scratch/console.log"'
-is 'ZS-19: none was asked' "$(words_asked)" "$asked"
-ok 'ZS-12: with the flag an ordinary server has no banner' screen_lacks 'READ-ONLY SERVER'
+ok 'batch reads all' eval 'topics --json | jq ".complete and (.warnings | length) == 0" | grep -qx true'
+ok 'nothing is said of four letter words' eval 'screen_lacks -E "4lw|four|allowed|whitelist" && ! grep -Ei "4lw|four letter|whitelist" "$scratch/err" "$scratch/console.log"'
+is 'none was asked' "$(words_asked)" "$asked"
+ok 'with the flag an ordinary server has no banner' screen_lacks 'READ-ONLY SERVER'
 
-# ZS-12: two of three servers go; the third answers what it knows. The one that goes last comes back first, and leads: a
+# Two of three servers go; the third answers what it knows. The one that goes last comes back first, and leads: a
 # server that had sessions while read-only and leads next has its followers throw away all they know (ZOOKEEPER-3526).
 sandbox stop-zk 2
 # A server is read-only for a moment if the election takes over 2 s.
-ok 'ZS-12: two of three are a quorum' poll eval 'screen_has -E "live .*ms" && screen_lacks "READ-ONLY SERVER"'
+ok 'two of three are a quorum' poll eval 'screen_has -E "live .*ms" && screen_lacks "READ-ONLY SERVER"'
 sandbox stop-zk 3
-ok 'ZS-12: the console says that the server is read-only, its data maybe old' wait_text -E 'READ-ONLY SERVER: 127\.0\.0\.1:[0-9]+ has lost its quorum, data may be old'
-ok 'ZS-12: and is live' wait_text -E 'live .*ms'
-ok 'ZS-12: and shows what the server knows' wait_text -E 'payments\.eu +2 +2 +ok'
-ok 'ZS-12: no word of a loss is left' wait_gone -E 'STALE|reading again'
+ok 'the console says that the server is read-only, its data maybe old' wait_text -E 'READ-ONLY SERVER: 127\.0\.0\.1:[0-9]+ has lost its quorum, data may be old'
+ok 'and is live' wait_text -E 'live .*ms'
+ok 'and shows what the server knows' wait_text -E 'payments\.eu +2 +2 +ok'
+ok 'no word of a loss is left' wait_gone -E 'STALE|reading again'
 keys G
-ok 'ZS-12: one can go about in it' wait_text -E '^> .*tmp-load-01|^> .*payments'
+ok 'one can go about in it' wait_text -E '^> .*tmp-load-01|^> .*payments'
 table=$(topics --zk-allow-read-only-server)
-is 'ZS-12: batch lists the topics, with status 0' "$? $(grep -c payments <<<"$table")" '0 2'
-ok 'ZS-12: and warns' grep -q 'quorum' "$scratch/err"
-ok 'ZS-12: in JSON as well' eval 'topics --zk-allow-read-only-server --json | jq ".warnings[]" | grep -q quorum'
+is 'batch lists the topics, with status 0' "$? $(grep -c payments <<<"$table")" '0 2'
+ok 'and warns' grep -q 'quorum' "$scratch/err"
+ok 'in JSON as well' eval 'topics --zk-allow-read-only-server --json | jq ".warnings[]" | grep -q quorum'
 "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" --timeout 3s >/dev/null 2>"$scratch/err"
-is 'ZS-12: without the flag batch ends with status 5' "$?" 5
-ok 'ZS-12: the banner stands for as long as the state does' screen_has 'READ-ONLY SERVER'
+is 'without the flag batch ends with status 5' "$?" 5
+ok 'the banner stands for as long as the state does' screen_has 'READ-ONLY SERVER'
 
 sandbox start-zk 3
 sandbox start-zk 2
-ok 'ZS-12: when the quorum returns the banner goes by itself' wait_gone 'READ-ONLY SERVER'
-ok 'ZS-12: and the console is live' wait_text -E 'live .*ms'
+ok 'when the quorum returns the banner goes by itself' wait_gone 'READ-ONLY SERVER'
+ok 'and the console is live' wait_text -E 'live .*ms'
 make_topic made.later
-ok 'ZS-12: and shows what changes' wait_text -E 'made\.later +1 +2 +ok'
-ok 'ZS-12: batch no longer warns' eval 'topics --zk-allow-read-only-server >/dev/null && ! grep -q quorum "$scratch/err"'
+ok 'and shows what changes' wait_text -E 'made\.later +1 +2 +ok'
+ok 'batch no longer warns' eval 'topics --zk-allow-read-only-server >/dev/null && ! grep -q quorum "$scratch/err"'
 keys q
 ok 'q ends the console' ended_with 0
 done_testing

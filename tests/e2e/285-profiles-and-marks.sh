@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # A profile that allows changes, on a real ZooKeeper: the mode and the id of the cluster; topics marked by hand and by a pattern while
-# the cluster changes; and case SC-07: after a session of looking around with every key, the transaction log has nothing of ours.
+# the cluster changes. After you look around with every key, the transaction log has no write by kafops.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -111,9 +111,9 @@ ok 'and loaded' wait_text '2 of 2 topics selected'
 keys 2 q
 ok 'q ends it' ended_with 0
 
-# ---- SC-07 ----
+# ---- looking around writes nothing ----
 # shellcheck disable=SC2046
 set -- $(sessions_in "$scratch/console.log")
 ok 'the log names the sessions we had' test $# -ge 4
-ok 'SC-07: the transaction log has nothing of ours but sessions made and closed' only_made_and_closed "$@"
+ok 'the transaction log has nothing of ours but sessions made and closed' only_made_and_closed "$@"
 done_testing

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Cases UI-01 and UI-03.
+# An unusable TERM gets one sentence, and an unknown TERM falls back to xterm-256color.
 . "$(dirname "$0")/lib.sh"
 
 refuses() { # SAYS

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Case UI-04: down to 1x1 and back, and two hundred random sizes.
+# The console survives a resize down to 1x1 and back, and two hundred random sizes.
 . "$(dirname "$0")/lib.sh"
 console_env+=(KAFOPS_NO_PANES=)
 GENERATE= # Compares with goldens that others make.

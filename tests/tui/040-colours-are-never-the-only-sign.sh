@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Case UI-07, and: 8 colours, mono, ASCII.
+# NO_COLOR, the options for colour, and terminals with 8 colours, no colours or only ASCII.
 . "$(dirname "$0")/lib.sh"
 console_env+=(KAFOPS_NO_PANES=)
 

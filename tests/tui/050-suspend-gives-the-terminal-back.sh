@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Case UI-10.
+# A suspended console restores the terminal, and draws the whole screen again after fg.
 . "$(dirname "$0")/lib.sh"
 console_env+=(KAFOPS_NO_PANES=)
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Case UI-11.
+# The console ends when its terminal closes, also if SIGHUP is ignored.
 . "$(dirname "$0")/lib.sh"
 
 console_start replay "$TRACES/cluster.trace" --at 13

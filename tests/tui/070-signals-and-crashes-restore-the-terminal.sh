@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Case UI-18, and crashes.
+# The terminal is usable after a signal or a crash has ended the console.
 . "$(dirname "$0")/lib.sh"
 
 up() { console_start replay "$TRACES/cluster.trace" --at 13 && wait_text "broker 3 down"; }

@@ -34,7 +34,7 @@ ticks=$((10#$second - 20 + 1))
 diag "$(($(size) - before)) bytes in $ticks ticks"
 ok "a tick of the clock sends a few bytes" test $(($(size) - before)) -lt $((ticks * 200))
 
-# Case UI-09. The margin is for the frames of the two keys, and the second that frames may be ahead.
+# A storm of changes. The margin is for the frames of the two keys, and the second that frames may be ahead.
 python3 -B "$top_srcdir/tests/tui/long_trace.py" storm "$scratch/storm.trace" || bail_out "no trace was made"
 console_start 160x50 KAFOPS_NO_PANES= TERM=xterm-256color replay "$scratch/storm.trace" --at 2
 copied 0

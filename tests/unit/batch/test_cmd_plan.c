@@ -236,7 +236,6 @@ static void a_layout_is_even_over_racks_and_brokers(void **state)
 	fixture_plan_free(&fp);
 }
 
-/* SL-05 */
 static void many_errors_of_a_kind_are_counted(void **state)
 {
 	struct fixture_plan *fp = fixture_plan_new(4);
