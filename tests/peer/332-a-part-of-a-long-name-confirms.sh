@@ -29,8 +29,8 @@ poll has_requests delete 2
 is '... and so does the whole name' "$(alone topics --json | jq -r '.items[].topic' | grep ^pay | xargs)" "$(store v1 7) $(store v2 3)"
 
 ask v2.*3
-given "{topics: {\"$(store v2 9)\": {partitions: {\"0\": {replicas: [1]}}}}}"
-ok 'the question follows a new topic with a similar name' wait_text 'Type v2-3-changelog to delete it'
+given "{topics: {\"$(store v3 3)\": {partitions: {\"0\": {replicas: [1]}}}}}"
+ok 'the question follows a new topic with a similar name' wait_text 'Type v2-changelog to delete it'
 keys Escape
 
 keys 0 && keys /注 Enter && wait_text -E '2 of [0-9]+ groups'

@@ -44,6 +44,11 @@ static bool split(const char *name, struct name_pieces *pieces, struct arena *ar
 	return pieces->n > 0;
 }
 
+static size_t typed_bytes(const struct name_piece *piece)
+{
+	return piece->len - piece->n_zeros;
+}
+
 static bool begins_word(const char *name, const char *at)
 {
 	while (at > name && at[-1] == '0')
@@ -54,7 +59,7 @@ static bool begins_word(const char *name, const char *at)
 static bool has_piece(const char *name, const struct name_piece *piece)
 {
 	const char *typed = piece->text + piece->n_zeros;
-	size_t len = piece->len - piece->n_zeros;
+	size_t len = typed_bytes(piece);
 
 	for (const char *at = strstr(name, typed); at; at = strstr(at + 1, typed))
 		if (!piece->is_word || (begins_word(name, at) && strchr(separators, at[len])))
@@ -89,20 +94,23 @@ static bool find_rivals(const struct cluster *cl, const char *topic,
 	return true;
 }
 
-/* The only piece that some rival lacks, or else the one that most rivals lack. */
-static uint64_t next_piece(const struct rivals *rivals)
+/* The only piece that some rival lacks, or else the shortest one that most rivals lack. */
+static uint64_t next_piece(const struct name_pieces *pieces, const struct rivals *rivals)
 {
 	size_t counts[PIECES_MAX] = { 0 }, best = 0;
 
 	for (size_t i = 0; i < rivals->n; i++) {
 		if (__builtin_popcountll(rivals->lacking[i]) == 1)
 			return rivals->lacking[i];
-		for (size_t k = 0; k < PIECES_MAX; k++)
+		for (size_t k = 0; k < pieces->n; k++)
 			counts[k] += rivals->lacking[i] >> k & 1;
 	}
-	for (size_t k = 0; k < PIECES_MAX; k++)
-		if (counts[k] > counts[best])
+	for (size_t k = 0; k < pieces->n; k++) {
+		bool is_shorter = typed_bytes(&pieces->v[k]) < typed_bytes(&pieces->v[best]);
+
+		if (counts[k] > counts[best] || (counts[k] == counts[best] && is_shorter))
 			best = k;
+	}
 	return UINT64_C(1) << best;
 }
 
@@ -119,7 +127,7 @@ static uint64_t choose_pieces(const struct cluster *cl, const char *topic,
 	while (rivals.n > 0) {
 		size_t n_left = 0;
 
-		chosen |= next_piece(&rivals);
+		chosen |= next_piece(pieces, &rivals);
 		for (size_t i = 0; i < rivals.n; i++)
 			if (!(rivals.lacking[i] & chosen))
 				rivals.lacking[n_left++] = rivals.lacking[i];
@@ -156,7 +164,7 @@ struct name_part name_part_of(const struct cluster *cl, const char *topic, struc
 			topic + done, typed);
 		done = piece.at + piece.len;
 	}
-	if (!chosen || text.len > SHORT_NAME || is_number(text.s))
+	if (!chosen || is_number(text.s))
 		return (struct name_part){ .text = NULL };
 	strbuf_put(&marked, topic + done);
 	return (struct name_part){ .text = strbuf_to_arena(&text, ar),

@@ -158,8 +158,8 @@ static void the_typed_part_of_a_long_name_tells_it_from_similar_names(void **sta
 {
 	assert_null(part_of("orders").text);
 	assert_string_equal(part_of(STORE("v1", "0000000003")).text, "changelog");
-	assert_string_equal(part_of(STORE("v2", "0000000007")).text, "v2-changelog");
-	assert_string_equal(part_of(STORE("v1", "0000000003")).text, "v1-changelog");
+	assert_string_equal(part_of(STORE("v2", "0000000007")).text, "7-changelog");
+	assert_string_equal(part_of(STORE("v1", "0000000003")).text, "3-changelog");
 	assert_string_equal(part_of(STORE("v1", "0000000013")).text, "13-changelog");
 	assert_string_equal(part_of(STORE("v2", "0000000003")).text, "v2-3-changelog");
 	assert_non_null(strstr(part_of(STORE("v1", "0000000003")).marked,
@@ -184,7 +184,7 @@ static void no_two_topics_have_the_same_part(void **state)
 		for (size_t k = 0; parts[i] && k < i; k++)
 			assert_false(str_same(parts[i], parts[k]));
 	}
-	assert_string_equal(parts[6], "development-journal");
+	assert_string_equal(parts[6], "test-journal");
 	assert_string_equal(parts[8], "output");
 	assert_string_equal(parts[9], "v2-output");
 }
@@ -192,7 +192,7 @@ static void no_two_topics_have_the_same_part(void **state)
 static void a_part_is_never_a_number_or_another_topic(void **state)
 {
 	part_of("changelog");
-	assert_string_equal(part_of(STORE("v1", "0000000003")).text, "payments-changelog");
+	assert_string_equal(part_of(STORE("v1", "0000000003")).text, "3-changelog");
 	assert_null(part_of("clickstream-sessions-by-country-and-device-0000000003").text);
 }
 
