@@ -125,12 +125,16 @@ void mem_return_large(void)
 #endif
 }
 
+/* For zero bytes, the C library may return NULL, and realloc frees. */
+static size_t mem_not_zero(size_t size)
+{
+	return size > 0 ? size : 1;
+}
+
 void *mem_alloc(size_t size)
 {
-	void *p;
+	void *p = malloc(mem_not_zero(size));
 
-	assert(size > 0);
-	p = malloc(size);
 	if (!p)
 		mem_exhausted(size);
 	return p;
@@ -144,10 +148,8 @@ void *mem_zalloc(size_t size)
 void *mem_array(size_t n, size_t size)
 {
 	size_t total = mem_times(n, size);
-	void *p;
+	void *p = calloc(1, mem_not_zero(total));
 
-	assert(total > 0);
-	p = calloc(1, total);
 	if (!p)
 		mem_exhausted(total);
 	return p;
@@ -156,10 +158,8 @@ void *mem_array(size_t n, size_t size)
 void *mem_realloc_array(void *p, size_t n, size_t size)
 {
 	size_t total = mem_times(n, size);
-	void *grown;
+	void *grown = realloc(p, mem_not_zero(total));
 
-	assert(total > 0);
-	grown = realloc(p, total);
 	if (!grown)
 		mem_exhausted(total);
 	return grown;
@@ -189,7 +189,8 @@ void *mem_dup(const void *p, size_t size)
 {
 	void *copy = mem_alloc(size);
 
-	memcpy(copy, p, size);
+	if (size > 0) /* an empty array may be NULL */
+		memcpy(copy, p, size);
 	return copy;
 }
 
@@ -291,7 +292,6 @@ void *arena_alloc(struct arena *ar, size_t size)
 	void *p;
 
 	assert(ar->magic == ARENA_MAGIC);
-	assert(size > 0);
 	block = arena_make_room(ar, room);
 	p = block->data + block->used;
 	block->used += room;

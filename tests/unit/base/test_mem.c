@@ -71,6 +71,19 @@ static void cleared_memory_is_cleared(void **state)
 	mem_free(&q);
 }
 
+static void an_empty_array_can_be_allocated(void **state)
+{
+	struct arena *ar = arena_new(0);
+	void *blocks[] = { mem_alloc(0), mem_array(0, 8), mem_dup(NULL, 0), mem_realloc_array(mem_alloc(8), 0, 8) };
+
+	for (size_t i = 0; i < sizeof(blocks) / sizeof(*blocks); i++) {
+		assert_non_null(blocks[i]);
+		mem_free(&blocks[i]);
+	}
+	assert_non_null(arena_alloc(ar, 0));
+	arena_free(&ar);
+}
+
 static void array_keeps_its_bytes_when_it_grows(void **state)
 {
 	int *p = NULL;
@@ -343,6 +356,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(free_nulls_the_pointer),
 		cmocka_unit_test(cleared_memory_is_cleared),
+		cmocka_unit_test(an_empty_array_can_be_allocated),
 		cmocka_unit_test(array_keeps_its_bytes_when_it_grows),
 		cmocka_unit_test(strndup_always_terminates),
 		cmocka_unit_test(dup_copies_nuls_too),
