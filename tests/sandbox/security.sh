@@ -170,6 +170,9 @@ END
 
 kdc_start() { spawn kdc env "KRB5_CONFIG=$dir/kdc/krb5.conf" "KRB5_KDC_PROFILE=$dir/kdc/kdc.conf" "PATH=$PATH:/usr/sbin:/sbin" krb5kdc -n; }
 
+verb_stop_kdc() { end_process kdc TERM; }
+verb_start_kdc() { kdc_start && kdc_wait; }
+
 kdc_admin()
 {
     KRB5_CONFIG=$dir/kdc/krb5.conf KRB5_KDC_PROFILE=$dir/kdc/kdc.conf kadmin.local -r "$realm"

@@ -138,3 +138,57 @@ restore_folder()
     rm -f "$1"
     mv "$1.away" "$1"
 }
+
+# ---- log dirs ----
+
+# log_dir N D: the path of log dir D of broker N.
+log_dir()
+{
+    need_broker "${1:-}"
+    case ${2:-} in
+    1 | 2) printf '%s\n' "$dir/broker-$1/d$2" ;;
+    *) die "which log dir, 1 or 2?" ;;
+    esac
+}
+
+verb_fail_dir()
+{
+    local path
+    path=$(log_dir "$@")
+    replace_by_file "$path"
+}
+
+verb_heal_dir()
+{
+    local path
+    path=$(log_dir "$@")
+    restore_folder "$path"
+}
+
+verb_drop_dir()
+{
+    local path file=$dir/broker-$1/server.properties dirs
+    path=$(log_dir "$@")
+    dirs=$(sed -n 's/^log\.dirs=//p' "$file" | tr , '\n' | grep -vxF "$path" | paste -sd,) ||
+        die "no dir would be left"
+    set_properties "$file" "log.dirs=$dirs"
+}
+
+verb_disk()
+{
+    need_broker "${1:-}"
+    [ -n "${2:-}" ] || die "which topic?"
+    # Name, a partition, perhaps a directory id and -delete, -future or -stray.
+    find -L "$dir/broker-$1" -mindepth 2 -maxdepth 2 -type d -name "$2-[0-9]*" -printf '%P\n' |
+        grep -E -- '/[^/]+-[0-9]+(\.[0-9a-f]+-(delete|future|stray))?$' | sort |
+        while read -r path; do
+            printf '%s\t%s\n' "$(find "$dir/broker-$1/$path" -name '*.log' -printf '%s\n' 2>/dev/null |
+                awk '{ sum += $1 } END { print sum + 0 }')" "$path"
+        done
+}
+
+verb_move_dir()
+{
+    [ $# -eq 3 ] || die "move-dir wants TOPIC N PATH"
+    helper KafkaTool move-dir "$(bootstrap)" "$@"
+}
