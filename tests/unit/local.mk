@@ -122,6 +122,14 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_journal_list.c \
 	tests/unit/view/test_list.c \
 	tests/unit/view/test_moves.c \
+	tests/unit/view/test_move_blockers.c \
+	tests/unit/view/test_move_progress.c \
+	tests/unit/view/test_dir_moves.c \
+	tests/unit/view/test_run_moves.c \
+	tests/unit/view/test_run_time_left.c \
+	tests/unit/view/test_run_bytes.c \
+	tests/unit/view/test_run_rates.c \
+	tests/unit/view/test_run_page.c \
 	tests/unit/view/test_causes.c \
 	tests/unit/view/test_long_names.c \
 	tests/unit/view/test_overview_page.c \

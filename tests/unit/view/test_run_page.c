@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of a run on its pages, and their advice. */
+#include "core/run/run_check.h"
+#include "tests/unit/view/moves_world.h"
+#include "view/plans/plan_form.h"
+
+static void a_stuck_run_says_so_first_and_names_the_remedy(void **state)
+{
+	start_run();
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "3", NULL });
+	assert_shows(&progress_page, "0 of 2 done, 1 moving; 1 move is stuck");
+	assert_shows(&progress_page, "Target broker 4 is down. DO Start broker 4.");
+	assert_shows(&progress_page, "NEXT When broker 4 starts");
+}
+
+static void a_run_says_what_it_needs(void **state)
+{
+	start_run();
+	assert_shows(&progress_page, "Press 7 to make another plan");
+	status.blocker = "Broker 7 is down.";
+	assert_shows(&progress_page, "WHY Broker 7 is down.");
+	assert_shows(&move_list, "Broker 7 is down.");
+	run->mode = RUN_PAUSED;
+	assert_shows(&progress_page, "stays paused after you quit");
+	status.has_full_dir = true;
+	assert_shows(&progress_page, "cancel-full to cancel");
+	run->mode = RUN_ACTIVE;
+	entry = (struct run_entry){ run->id, .argument = run->id, .run = run };
+	assert_shows(&progress_page, "resume to resume");
+	entry.held = HELD_BY_OTHER;
+	entry.holder = "process 7 on ops2";
+	assert_shows(&progress_page, "DRIVER process 7 on ops2");
+}
+
+static void a_run_names_the_leader_throttle_that_slows_it(void **state)
+{
+	start_run();
+	set("/config/brokers/1",
+		"{\"version\":1,\"config\":{\"leader.replication.throttled.rate\":\"10000\"}}");
+	sizes(1000, 1);
+	assert_lacks(&progress_page, "SLOW");
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"leader.replication.throttled.replicas\":\"0:1\"}}");
+	sizes(1000, 2);
+	assert_shows(&progress_page, "SLOW Broker 1 has a leader throttle of 9.8 KiB/s");
+	assert_shows(&progress_page, ":throttles");
+	run->settings.plan.throttle = 10000;
+	assert_lacks(&progress_page, "SLOW");
+}
+
+static void a_run_names_the_copy_that_producers_outrun(void **state)
+{
+	start_run();
+	for (int i = 1; i < 5; i++)
+		sizes(100 * i, 10 * i);
+	assert_shows(&progress_page, "SLOW orders 0: Producers write faster than broker");
+	assert_shows(&progress_page, "to raise the throttle");
+}
+
+static void a_run_says_that_it_restored_an_earlier_throttle(void **state)
+{
+	struct run_rate rate = {
+		.broker = 4, .setting = THROTTLE_FOLLOWER_RATE, .is_restored = true
+	};
+	const char *removed, *restored;
+
+	start_run();
+	run->ended_at = now();
+	run->rates = &rate;
+	run->n_rates = 1;
+	removed = text_of(&progress_page);
+	rate.before = "10000";
+	restored = text_of(&progress_page);
+	run->rates = NULL;
+	run->n_rates = 0;
+	assert_non_null(strstr(removed, "throttles are removed"));
+	assert_non_null(strstr(restored, "restored the earlier throttle of broker 4"));
+}
+
+static void a_cancel_that_worked_says_so(void **state)
+{
+	start_run();
+	set_part(0, PART_CANCELLED);
+	set_part(1, PART_CANCELLED);
+	run->ended_at = now();
+	assert_string_equal(run_ended_text(&entry, ar), "Run drain-1: cancelled.");
+	run->only_cancels = true;
+	assert_string_equal(run_ended_text(&entry, ar), "Cancelled the move of 2 partitions.");
+}
+
+static void the_page_has_advice_only_when_needed_and_no_routine_lines(void **state)
+{
+	start_run();
+	run_note(run, now(), SEVERITY_INFO, "Requested a step.")->kind = NOTE_REQUEST;
+	run_note(run, now(), SEVERITY_INFO, "Throttling broker 4.")->kind = NOTE_RATE;
+	assert_lacks(&progress_page, "NEXT");
+	assert_lacks(&progress_page, "Requested");
+	assert_lacks(&progress_page, "Throttling");
+	set_state(-1, "1");
+	assert_shows(&progress_page, "cluster UNHEALTHY");
+	assert_shows(&progress_page, "1 partition offline");
+}
+
+static void the_page_of_a_run_lists_its_moving_partitions(void **state)
+{
+	start_run();
+	sizes(1000, 400);
+	assert_shows(&progress_page, "MOVING NOW");
+	assert_shows(&progress_page, "orders 0    1 > 4  [####");
+	assert_shows(&progress_page, " 40% of 954 MiB");
+}
+
+static void a_run_that_copies_nothing_says_what_it_waits_for(void **state)
+{
+	start_run();
+	for (int i = 0; i < 4; i++)
+		sizes(1000, 400);
+	assert_shows(&progress_page, "%   waits for broker 4");
+	assert_lacks(&progress_page, "m left");
+}
+
+static void a_read_only_console_offers_no_key_to_resume(void **state)
+{
+	static struct plan_form read_only = { .refusal = "Read-only." };
+
+	start_run();
+	run->mode = RUN_PAUSED;
+	fx->world->form = &read_only;
+	assert_shows(&progress_page, "NEXT Read-only.");
+	fx->world->form = NULL;
+}
+
+static void the_gate_of_another_process_is_shown(void **state)
+{
+	start_run();
+	entry.held = HELD_BY_OTHER;
+	entry.status = NULL;
+	run_note(run, now(), SEVERITY_WARNING, "Broker 7 is down.")->kind = NOTE_BLOCKED;
+	assert_shows(&progress_page, "WAITING");
+	assert_shows(&progress_page, "WHY Broker 7 is down.");
+	run_note(run, now(), SEVERITY_INFO, "Resolved.")->kind = NOTE_UNBLOCKED;
+	assert_shows(&progress_page, "RUNNING");
+}
+
+static void an_ended_run_shows_what_differs_from_the_plan(void **state)
+{
+	start_run();
+	set_part(0, PART_DONE);
+	set_part(1, PART_FAILED);
+	run->parts[1].error = "The topic was deleted.";
+	run->ended_at = fixture_now(fx);
+	assert_shows(&progress_page, "[Run] FAILED   drain-1: 1 of 2 done, 1 failed");
+	assert_shows(&progress_page, "orders 1: The topic was deleted.");
+	assert_shows(&report_page, "oncall");
+}
+
+static void a_damaged_run_file_is_listed_with_its_error(void **state)
+{
+	start_run();
+	entry = (struct run_entry){ run->id, .error = "line 3 is damaged" };
+	assert_shows(&runs_list, "drain-1 unreadable ?");
+	assert_shows(&progress_page, "ERROR line 3 is damaged");
+	assert_shows(&report_page, "Can't read the run");
+	assert_shows(&move_page, "STARTED unknown");
+}
+
+static void a_cancel_without_an_original_in_sync_is_refused(void **state)
+{
+	load("RP-05-api-style.zktree");
+	set_state(4, "4");
+	form.cancel = run_check_cancel(NULL, &(struct run_facts){ .cl = fixture_cluster(fx) });
+	assert_shows(&cancel_page, "Nothing can be cancelled");
+	assert_shows(&cancel_page, "ERROR orders 0: No original");
+	assert_shows(&cancel_page, "REFUSED orders 0 (1 > 4");
+}
+
+static const struct CMUnitTest tests[] = {
+	TEST(a_stuck_run_says_so_first_and_names_the_remedy),
+	TEST(a_run_says_what_it_needs),
+	TEST(a_run_names_the_leader_throttle_that_slows_it),
+	TEST(a_run_names_the_copy_that_producers_outrun),
+	TEST(a_run_says_that_it_restored_an_earlier_throttle),
+	TEST(a_cancel_that_worked_says_so),
+	TEST(the_page_has_advice_only_when_needed_and_no_routine_lines),
+	TEST(the_page_of_a_run_lists_its_moving_partitions),
+	TEST(a_run_that_copies_nothing_says_what_it_waits_for),
+	TEST(a_read_only_console_offers_no_key_to_resume),
+	TEST(the_gate_of_another_process_is_shown),
+	TEST(an_ended_run_shows_what_differs_from_the_plan),
+	TEST(a_damaged_run_file_is_listed_with_its_error),
+	TEST(a_cancel_without_an_original_in_sync_is_refused),
+};
+
+UNIT_MAIN()
+{
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
