@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * People type what they know from Kafka's tools or from kubectl. A line that isn't understood is rewritten by a table of such
- * habits; if the result is a valid line, the error offers it.
+ * habits; if the result is a valid line, the error offers it, and says where it differs from the tool.
  */
 #include "options_parts.h"
 
+#include <stdint.h>
 #include <string.h>
 
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/typed.h"
 #include "core/configs/configs.h"
 #include "core/pattern/pattern.h"
 #include "core/settings/secrets.h"
@@ -116,6 +118,53 @@ static const struct habit {
 	{ "help", ANY, HABIT_OPTION, "--help" },
 };
 
+static const char only_rows[] = "tail -n +2";
+static const char only_names[] = "tail -n +2 | cut -f1";
+static const char one_line[] = "paste -sd ' ' -";
+
+/* What a script reads from Kafka's tool, and how kafops prints that. The first row that fits counts. */
+static const struct script_output {
+	const char *command, *typed;
+	const char *format, *filter;
+} script_outputs[] = {
+	{ "topics", "--list", "tsv", only_names },
+	{ "groups", "--list", "tsv", only_names },
+	{ "describe", "--under-replicated-partitions", "tsv", only_rows },
+	{ "describe", "--unavailable-partitions", "tsv", only_rows },
+	{ "describe", "--under-min-isr-partitions", "tsv", only_rows },
+	{ "describe", "--at-min-isr-partitions", "tsv", only_rows },
+	{ "plan", "--generate", "plan", one_line },
+};
+
+static const char previews_count[] = "The line only shows the change. To make it, add --operate --execute --expect-count N";
+static const char previews[] = "The line only shows the change. To make it, add --operate --execute";
+static const char other_columns[] = "The columns differ from those of Kafka's tool";
+
+/* Where the offered line doesn't do what Kafka's tool does. Each row that fits counts. kafops never adds a guard itself. */
+static const struct difference {
+	const char *command; /* NULL: any */
+	const char *typed, *unless_typed;
+	const char *text;
+} differences[] = {
+	{ "delete", "--delete", "--execute", previews_count },
+	{ "configs", "--alter", "--execute", previews_count },
+	{ "add-partitions", "--alter", "--execute", previews },
+	{ "reassign", "--cancel", "--execute", previews },
+	{ "reset-offsets", "--execute", "--expect-partitions", "To reset the offsets, add --operate --expect-partitions N" },
+	{ "reassign", "--execute", "--operate",
+		"To run a plan, add --operate --expect-partitions N. kafops waits until the moves end, and has --undo instead of JSON for a rollback" },
+	{ "reassign", "--verify", NULL,
+		"kafops prints a table and removes no throttles. The exit status is 4 while partitions move, and 5 if one differs" },
+	{ "reassign", "--list", NULL, other_columns },
+	{ "plan", "--generate", NULL, "kafops prints only the proposed plan, with no headings and no current assignment" },
+	{ "describe", "--describe", NULL, "The columns differ from those of Kafka's tool, and only kafops configs shows a topic's configs" },
+	{ "groups", "--describe", NULL, other_columns },
+	{ "configs", "--describe", NULL, other_columns },
+	{ "groups", "--state", NULL, "kafops has no --state, so the line lists groups in every state" },
+	{ "groups", "--type", NULL, "kafops has no --type, so the line lists groups of every type" },
+	{ NULL, "--if-exists", NULL, "kafops has no --if-exists: if no topic matches, the exit status is 1" },
+};
+
 /* A typed word, with its value if it is an option that has one. */
 struct typed_word {
 	const char *name, *value;
@@ -124,8 +173,11 @@ struct typed_word {
 /* A line in the making: the command first, then the options, then the topics that were named without an option. */
 struct command_line {
 	struct arena *ar;
+	struct typed_word *typed;
+	size_t n_typed;
 	enum subject subject;
 	const char *command;
+	const char *filter; /* the shell's commands that the output is piped to; NULL: none */
 	const char **words;
 	size_t n;
 	struct strbuf topics;
@@ -151,6 +203,14 @@ static const struct habit *habit_find(const char *word, enum subject subject)
 	return NULL;
 }
 
+static bool was_typed(const struct command_line *ln, const char *name)
+{
+	for (size_t i = 0; i < ln->n_typed; i++)
+		if (str_same(ln->typed[i].name, name))
+			return true;
+	return false;
+}
+
 static bool takes_value(const char *name, const char *next)
 {
 	const struct habit *ha = habit_find(name, ANY);
@@ -172,9 +232,11 @@ static size_t split_words(struct command_line *ln, int argc, const char *const *
 	for (int i = 1; i < argc; i++) {
 		struct typed_word word = { .name = argv[i] };
 		const char *equals = strchr(word.name, '=');
+		const char *slash = strrchr(word.name, '/');
+		const char *program = slash ? slash + 1 : word.name;
 
-		if (i == 1 && str_starts(word.name, "kafka-")) {
-			const char *tool = word.name + strlen("kafka-");
+		if (i == 1 && word.name[0] != '-' && str_starts(program, "kafka-")) {
+			const char *tool = program + strlen("kafka-");
 
 			word.name = arena_printf(ln->ar, "%.*s", (int)strcspn(tool, "."), tool);
 			ln->is_changed = true;
@@ -293,6 +355,12 @@ static bool take_special(struct command_line *ln, struct typed_word word)
 		ln->names_broker = true;
 		return true;
 	}
+	if (str_same(word.name, "--timeout") && was_typed(ln, "reassign-partitions") && word.value && typed_number(word.value, SIZE_MAX) >= 0) {
+		add_option(ln, "--timeout", arena_printf(ln->ar, "%sms", word.value));
+		return true;
+	}
+	if (str_same(word.name, "--preserve-throttles"))
+		return was_typed(ln, "--verify");
 	if (str_same(word.name, "--entity-type"))
 		return str_same(word.value, "topics") || str_same(word.value, "brokers");
 	return str_same(word.name, "--execute") && ln->is_dry_run;
@@ -343,12 +411,32 @@ static void complete_configs(struct command_line *ln)
 		strbuf_put(&ln->topics, ".*");
 }
 
+static void choose_output(struct command_line *ln)
+{
+	bool has_output = was_typed(ln, "--output") || was_typed(ln, "-o") || was_typed(ln, "--json") || was_typed(ln, "--output-file");
+	bool is_own_describe = str_same(ln->command, "describe") && !was_typed(ln, "--describe");
+
+	if (has_output || is_own_describe || was_typed(ln, "--help"))
+		return;
+	for (size_t i = 0; i < sizeof(script_outputs) / sizeof(script_outputs[0]); i++) {
+		const struct script_output *row = &script_outputs[i];
+
+		if (str_same(row->command, ln->command) && was_typed(ln, row->typed)) {
+			add_option(ln, "--output", row->format);
+			ln->filter = row->filter;
+			return;
+		}
+	}
+}
+
 static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 {
 	static const char *const commands[] = { [CONFIGS] = "configs", [GROUPS] = "groups", [OFFSETS] = "reset-offsets", [RUNS] = "reassign" };
 	struct typed_word *typed = arena_alloc(ln->ar, (size_t)argc * sizeof(*typed));
 	size_t n = split_words(ln, argc, argv, typed);
 
+	ln->typed = typed;
+	ln->n_typed = n;
 	for (size_t i = 0; i < n; i++)
 		survey_word(ln, typed[i].name, typed[i].value);
 	for (size_t i = 0; i < n; i++)
@@ -361,6 +449,7 @@ static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 	}
 	if (str_same(ln->command, "configs"))
 		complete_configs(ln);
+	choose_output(ln);
 }
 
 /* The same words, checked as a command line. */
@@ -395,9 +484,22 @@ static bool is_unsafe_guess(const struct command_line *ln)
 		!ln->has_topic_word;
 }
 
+static void put_differences(struct strbuf *out, const struct command_line *ln)
+{
+	for (size_t i = 0; i < sizeof(differences) / sizeof(differences[0]); i++) {
+		const struct difference *row = &differences[i];
+		bool is_of_command = row->command == NULL || str_same(row->command, ln->command);
+
+		if (is_of_command && was_typed(ln, row->typed) && !was_typed(ln, row->unless_typed) && !ln->is_dry_run)
+			strbuf_printf(out, "%s. ", row->text);
+	}
+	if (ln->filter)
+		strbuf_put(out, "A script needs set -o pipefail to see a failure. ");
+}
+
 bool options_offer(int argc, const char *const *argv, struct err *err)
 {
-	struct command_line ln = { .ar = arena_new(0), .subject = TOPICS, .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
+	struct command_line ln = { .ar = arena_new(0), .subject = TOPICS, .words = mem_array((size_t)argc * 2 + 3, sizeof(*ln.words)) };
 	SCOPED_STRBUF(text);
 	bool is_offered;
 
@@ -408,7 +510,8 @@ bool options_offer(int argc, const char *const *argv, struct err *err)
 		err_init(err);
 		err_set(err, ERR_USAGE, "%s", ln.lack);
 	} else if (is_offered) {
-		strbuf_printf(&text, "%.*s. Write: kafops %s", (int)strcspn(err->text, ";"), err->text, ln.command);
+		put_differences(&text, &ln);
+		strbuf_printf(&text, "Write: kafops %s", ln.command);
 		for (size_t i = 0; i < ln.n; i++) {
 			strbuf_putc(&text, ' ');
 			strbuf_put_shell(&text, config_masked(NULL, ln.words[i]));
@@ -417,8 +520,15 @@ bool options_offer(int argc, const char *const *argv, struct err *err)
 			strbuf_put(&text, " --topic ");
 			strbuf_put_shell(&text, ln.topics.s);
 		}
+		if (ln.filter)
+			strbuf_printf(&text, " | %s", ln.filter);
+		const char *reason = arena_printf(ln.ar, "%.*s. ", (int)strcspn(err->text, ";"), err->text);
+
+		/* A message that is too long is shortened, and the line would no longer work. */
+		if (strlen(reason) + text.len >= ERR_TEXT_MAX)
+			reason = "";
 		err_init(err);
-		err_set(err, ERR_USAGE, "%s", text.s);
+		err_set(err, ERR_USAGE, "%s%s", reason, text.s);
 	}
 	strbuf_fini(&ln.topics);
 	mem_free(&ln.words);

@@ -67,8 +67,10 @@ static void the_option_that_was_meant_is_offered(void **state)
 /* What Kafka's tools and kubectl take is answered by the line to write here. */
 static void what_other_tools_take_is_answered_by_the_line_to_write(void **state)
 {
-	assert_refused("--describe --topic x --zookeeper a:1", "unknown option --describe. Write: kafops describe --zookeeper a:1 --topic x");
-	assert_refused("--zookeeper a:1 --list", "--list doesn't work with the console. Write: kafops topics --zookeeper a:1");
+	assert_refused("--describe --topic x --zookeeper a:1", "unknown option --describe. The columns differ from those of Kafka's tool, "
+		"and only kafops configs shows a topic's configs. Write: kafops describe --zookeeper a:1 --topic x");
+	assert_refused("--zookeeper a:1 --list", "--list doesn't work with the console. A script needs set -o pipefail to see a failure. "
+		"Write: kafops topics --zookeeper a:1 --output tsv | tail -n +2 | cut -f1");
 	assert_refused("list", "unknown command list. Write: kafops topics");
 	assert_refused("topics orders", "'orders' is an unexpected argument. Write: kafops topics --topic orders");
 	assert_refused("describe orders* --json", "'orders*' is an unexpected argument. Write: kafops describe --json --topic 'orders*'");
@@ -77,7 +79,8 @@ static void what_other_tools_take_is_answered_by_the_line_to_write(void **state)
 	assert_refused("get topics -o json", "unknown command get. Write: kafops topics --output json");
 	assert_refused("describe topic orders", "'topic' is an unexpected argument. Write: kafops describe --topic orders");
 	assert_refused("topics --topic a --topic b", "--topic is given twice. Write: kafops topics --topic a,b");
-	assert_refused("--delete --topic x --operate", "unknown option --delete. Write: kafops delete --operate --topic x");
+	assert_refused("--delete --topic x --operate", "unknown option --delete. The line only shows the change. "
+		"To make it, add --operate --execute --expect-count N. Write: kafops delete --operate --topic x");
 	/* Where the rest isn't right either, nothing is offered. */
 	assert_refused("topics -o yaml", "unknown option -o; see kafops topics --help");
 	assert_refused("delete group orders", "'group' is an unexpected argument; see kafops delete --help");
@@ -89,7 +92,7 @@ static void what_other_tools_take_is_answered_by_the_line_to_write(void **state)
 static void a_line_of_a_runbook_gets_its_counterpart_or_a_reason(void **state)
 {
 	static const char *const cases[][2] = {
-		{ "consumer-groups --list", "Write: kafops groups" },
+		{ "consumer-groups --list", "Write: kafops groups --output tsv | tail -n +2 | cut -f1" },
 		{ "kafka-consumer-groups.sh --describe --all-groups", "Write: kafops groups --partitions" },
 		{ "--describe --group a --group=b --members --verbose", "Write: kafops groups --partitions --group a,b" },
 		{ "groups billing", "Write: kafops groups --group billing" },
