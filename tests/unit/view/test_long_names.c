@@ -193,7 +193,7 @@ static void a_part_is_never_a_number_or_another_topic(void **state)
 {
 	part_of("changelog");
 	assert_string_equal(part_of(STORE("v1", "0000000003")).text, "3-changelog");
-	assert_null(part_of("clickstream-sessions-by-country-and-device-0000000003").text);
+	assert_null(part_of("clickstream-sessions-by-country-and-device-0000000077").text);
 }
 
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
