@@ -36,6 +36,7 @@ libapp_a_SOURCES = \
 	src/app/options.c \
 	src/app/options_habit.c \
 	src/app/options_parts.h \
+	src/app/options_paste.c \
 	src/app/options_profile.c \
 	src/app/planfile.c \
 	src/app/probe.c \

@@ -464,11 +464,16 @@ static enum option_id option_find(const char *name, size_t len)
 	return OPTIONS_COUNT;
 }
 
-bool options_takes_value(const char *name)
+const char *options_arg(const char *name)
 {
 	enum option_id id = option_find(name, strlen(name));
 
-	return id != OPTIONS_COUNT && rows[id].arg != NULL;
+	return id != OPTIONS_COUNT ? rows[id].arg : NULL;
+}
+
+bool options_takes_value(const char *name)
+{
+	return options_arg(name) != NULL;
 }
 
 /* ---- parsing --------------------------------------------------------------------------- */
@@ -732,15 +737,25 @@ static void guess_command_and_output(struct options *opt, int argc, const char *
 			opt->output = OUTPUT_NAGIOS;
 }
 
+static bool is_change(const struct options *opt)
+{
+	return opt->execute || opt->dismiss || opt->dismissed_duty != NULL;
+}
+
 bool options_parse(int argc, char **words, struct options *out, struct err *err)
 {
-	const char *const *argv = (const char *const *)words;
-	bool is_ok = options_parse_words(argc, argv, out, err);
+	struct pasted_line line;
+	bool is_ok;
 
+	options_correct(argc, (const char *const *)words, &line);
+	is_ok = options_parse_words(line.argc, line.argv, out, err);
 	if (!is_ok) {
-		options_offer(argc, argv, err);
-		guess_command_and_output(out, argc, argv);
+		options_offer(line.argc, line.argv, err);
+		guess_command_and_output(out, line.argc, line.argv);
+	} else if (line.odd_word != NULL && is_change(out)) {
+		is_ok = options_offer_corrected(&line, err);
 	}
+	mem_free(&line.argv);
 	is_ok = is_ok && take_others(out, err);
 	if (!is_ok)
 		options_fini(out);

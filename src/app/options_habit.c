@@ -141,7 +141,7 @@ static const char previews[] = "The line only shows the change. To make it, add 
 static const char other_columns[] = "The columns differ from those of Kafka's tool";
 
 /* Where the offered line doesn't do what Kafka's tool does. Each row that fits counts. kafops never adds a guard itself. */
-static const struct difference {
+static const struct habit_difference {
 	const char *command; /* NULL: any */
 	const char *typed, *unless_typed;
 	const char *text;
@@ -470,7 +470,7 @@ static bool is_valid(const struct command_line *ln)
 	return ok;
 }
 
-/* In "delete group orders", neither word is a topic. Nor is 9 in "plan --drain 8 9". */
+/* In "delete group orders", neither word is a topic. Nor is b in "plan --drain 8 b". */
 static bool is_unsafe_guess(const struct command_line *ln)
 {
 	if (ln->is_unclear || text_has_secret(ln->topics.s))
@@ -487,7 +487,7 @@ static bool is_unsafe_guess(const struct command_line *ln)
 static void put_differences(struct strbuf *out, const struct command_line *ln)
 {
 	for (size_t i = 0; i < sizeof(differences) / sizeof(differences[0]); i++) {
-		const struct difference *row = &differences[i];
+		const struct habit_difference *row = &differences[i];
 		bool is_of_command = row->command == NULL || str_same(row->command, ln->command);
 
 		if (is_of_command && was_typed(ln, row->typed) && !was_typed(ln, row->unless_typed) && !ln->is_dry_run)

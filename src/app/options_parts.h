@@ -19,6 +19,20 @@ bool options_parse_words(int argc, const char *const *argv, struct options *out,
 bool options_is_command(const char *word);
 /* Of an option's name or alias. */
 bool options_takes_value(const char *name);
+/* The name of its value in the help, such as FILE. NULL: it takes none. */
+const char *options_arg(const char *name);
+
+/* options_paste.c: a command line with plain hyphens and without curly quotes. */
+struct pasted_line {
+	int argc;
+	const char **argv;    /* the caller frees the array; the words stay */
+	const char *odd_word; /* a word that was corrected, as typed; NULL: none */
+	bool has_odd_option, had_quotes;
+};
+
+void options_correct(int argc, const char *const *argv, struct pasted_line *line);
+/* Refuses a change that needed a correction, and shows the corrected line. Returns false. */
+bool options_offer_corrected(const struct pasted_line *line, struct err *err);
 
 /* Appends a value of --log-dir-size to opt->plan. */
 bool options_add_dir_size(struct options *opt, const char *value, struct err *err);

@@ -356,13 +356,33 @@ static int64_t units_unit_bytes(const char *s)
 	return *units_skip_per_second(oddchar_skip_blanks(s)) == '\0' ? bytes : 0;
 }
 
+/* Reads the rest of "50,000,000". A single comma may be a decimal comma, so "1,500" is not read. */
+static bool units_read_thousands(const char **s, size_t first_digits, int64_t *whole)
+{
+	int64_t group;
+	size_t digits, n_groups = 0;
+
+	if (first_digits > 3 || *whole == 0)
+		return false;
+	for (; **s == ','; n_groups++) {
+		++*s;
+		if (!units_read_digits(s, 3, &group, &digits) || digits != 3)
+			return false;
+		if (__builtin_mul_overflow(*whole, 1000, whole) || __builtin_add_overflow(*whole, group, whole))
+			return false;
+	}
+	return n_groups >= 2;
+}
+
 bool units_parse_bytes(const char *s, int64_t *out)
 {
 	int64_t whole, part = 0, scale = 1, unit, bytes;
-	size_t digits = 0, unused;
+	size_t digits = 0, whole_digits;
 
 	s = oddchar_skip_blanks(s);
-	if (!units_read_digits(&s, 19, &whole, &unused))
+	if (!units_read_digits(&s, 19, &whole, &whole_digits))
+		return false;
+	if (*s == ',' && !units_read_thousands(&s, whole_digits, &whole))
 		return false;
 	if (*s == '.' && (s++, !units_read_digits(&s, 3, &part, &digits)))
 		return false;

@@ -47,6 +47,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/transitions.h \
 	include/core/cluster/types/broker_info.h \
 	include/core/cluster/types/config.h \
+	include/core/cluster/types/id_list.h \
 	include/core/cluster/types/ids.h \
 	include/core/cluster/types/step.h \
 	include/core/cluster/unlisted.h \
@@ -221,6 +222,7 @@ libcore_a_SOURCES = \
 	src/core/cluster/transitions.c \
 	src/core/cluster/types/broker_info.c \
 	src/core/cluster/types/config.c \
+	src/core/cluster/types/id_list.c \
 	src/core/cluster/types/ids.c \
 	src/core/cluster/unlisted.c \
 	src/core/configs/comparison.c \

@@ -19,7 +19,7 @@ ok 'a timetable needs a throttle' refuses 'needs --throttle' --timetable Sat=1MB
 ok 'giving way too' refuses 'needs --throttle' --give-way billing=1m --within 1h
 ok 'both need a driver' refuses "doesn't work with --no-wait" --give-way billing=1m --throttle 1MB --no-wait
 ok 'a wrong part of a timetable is quoted' refuses "can't read \"22-06=2MB\"" --throttle 1MB --timetable Sat=1MB,22-06=2MB
-ok 'a long dash is named once' refuses '06:00. The text has a long dash (U+2013)$' --throttle 1MB --timetable 22:00–06:00=2MB
+ok 'a full-width colon is named once' refuses '06:00. The text has a full-width colon (U+FF1A)$' --throttle 1MB --timetable 22：00-06:00=2MB
 ok 'commas alone are no groups' refuses 'write the groups' --throttle 1MB --give-way ,=1m
 ok 'groups share one time' refuses 'share one time' --throttle 1MB --give-way billing=1m,audit=2m
 

@@ -5,8 +5,8 @@
 
 #include "base/array.h"
 #include "base/str.h"
-#include "base/typed.h"
 #include "core/cluster/health.h"
+#include "core/cluster/types/id_list.h"
 #include "core/cluster/unlisted.h"
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
@@ -461,18 +461,14 @@ void whatif_fini(struct whatif *wi)
 
 bool whatif_parse_nodes(const char *text, struct ids *nodes)
 {
-	*nodes = (struct ids){ 0 };
-	do {
-		size_t len = strcspn(text, ",");
-		int32_t id = typed_number(text, len);
+	struct ids typed;
 
-		if (id < 0) {
-			ids_fini(nodes);
-			return false;
-		}
-		ids_add(nodes, id);
-		text += len;
-	} while (*text++ == ',');
+	*nodes = (struct ids){ 0 };
+	if (!id_list_parse(text, &typed))
+		return false;
+	for (uint32_t i = 0; i < typed.n; i++)
+		ids_add(nodes, typed.v[i]);
+	ids_fini(&typed);
 	ids_sort(nodes);
 	return true;
 }

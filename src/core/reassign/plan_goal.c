@@ -11,6 +11,7 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/cluster/cluster.h"
+#include "core/cluster/types/id_list.h"
 #include "core/pattern/pattern.h"
 
 #define OPTION " --"
@@ -203,14 +204,24 @@ static bool read_broker(const char **s, struct ids *list, struct arena *ar)
 	return true;
 }
 
-/* With `replacements`, each item is OLD=NEW. */
-static bool read_list(
-	const char *s, struct ids *brokers, struct ids *replacements, struct arena *ar)
+static bool read_list(const char *s, struct ids *brokers, struct arena *ar)
+{
+	struct ids typed;
+
+	if (!id_list_parse(s, &typed))
+		return false;
+	for (uint32_t i = 0; i < typed.n; i++)
+		append(brokers, typed.v[i], ar);
+	ids_fini(&typed);
+	return true;
+}
+
+/* Each item is OLD=NEW. */
+static bool read_replacements(struct goal *goal, const char *s)
 {
 	do {
-		if (!read_broker(&s, brokers, ar) ||
-			(replacements &&
-				!(read_char(&s, '=') && read_broker(&s, replacements, ar))))
+		if (!read_broker(&s, &goal->brokers, goal->ar) || !read_char(&s, '=') ||
+			!read_broker(&s, &goal->replacements, goal->ar))
 			return false;
 	} while (read_char(&s, ','));
 	return !*s;
@@ -288,11 +299,11 @@ static const char *read_argument(struct goal *goal, const char *s)
 			       "3:/data/d2=500GB or 3:/data/d2=all";
 		return NULL;
 	case GOAL_REPLACE:
-		if (!read_list(s, &goal->brokers, &goal->replacements, goal->ar))
+		if (!read_replacements(goal, s))
 			return "broker ids as OLD=NEW, such as 8=11 or 8=11,9=12";
 		return NULL;
 	default:
-		return read_list(s, &goal->brokers, NULL, goal->ar) ? NULL : broker_list;
+		return read_list(s, &goal->brokers, goal->ar) ? NULL : broker_list;
 	}
 }
 
@@ -318,9 +329,9 @@ static const char *read_limit(struct goal *goal, enum goal_limit limit, const ch
 {
 	switch (limit) {
 	case LIMIT_TO:
-		return read_list(s, &goal->targets, NULL, goal->ar) ? NULL : broker_list;
+		return read_list(s, &goal->targets, goal->ar) ? NULL : broker_list;
 	case LIMIT_EXCLUDE_BROKERS:
-		return read_list(s, &goal->excluded, NULL, goal->ar) ? NULL : broker_list;
+		return read_list(s, &goal->excluded, goal->ar) ? NULL : broker_list;
 	case LIMIT_EXCLUDE_DIRS:
 		if (!read_excluded_dirs(goal, s))
 			return "broker ids with absolute paths, such as 3:/data/d2,4:/data/d1";

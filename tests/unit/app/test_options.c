@@ -476,9 +476,9 @@ static void options_of_the_first_release_still_work(void **state)
 
 static void a_refusal_names_a_character_that_only_looks_right(void **state)
 {
-	assert_refused("plan --throttle \xe2\x80\x9c" "50MB\xe2\x80\x9d", "--throttle \xe2\x80\x9c" "50MB\xe2\x80\x9d: write bytes per second above 0, such as "
+	assert_refused("plan --throttle \xe2\x80\x9c" "50MB", "--throttle \xe2\x80\x9c" "50MB: write bytes per second above 0, such as "
 		"50000000 or 50MB. The text has a curly quote (U+201C)");
-	assert_refused("\xe2\x80\x93json", "unknown command \xe2\x80\x93json; see kafops --help. The text has a long dash (U+2013)");
+	assert_refused("elect \xe2\x80\x93" "execute", "The line has a long dash (U+2013), and a change needs the exact text. Write: kafops elect --execute");
 }
 
 static void values_may_have_capitals_and_blanks(void **state)

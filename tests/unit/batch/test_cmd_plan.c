@@ -338,7 +338,7 @@ static void wrong_usage_is_explained(void **state)
 		{ "--free 1:/d1", "such as 3:/data/d2=500GB" },
 		{ "--reassignment-json-file p --exclude-topic a", "limits a goal" },
 		{ "--drain 1 --drain 2", "given twice" },
-		{ "--drain 8 9", "argument; see kafops plan --help" },
+		{ "--drain 8 b", "argument; see kafops plan --help" },
 		{ "p.json", "plan --reassignment-json-file p.json" },
 		{ "--drain x", "--drain x: " },
 		{ "--drain 1 --start 0", "need --broker-list" },

@@ -97,7 +97,7 @@ static int entries_with(int32_t broker, size_t n)
 
 static void malformed_arguments_are_refused(void **state)
 {
-	static const char *const lists[] = { "", "1,", ",1", "1 2", "-1", "1,1", "x", "2147483648",
+	static const char *const lists[] = { "", "1,", ",1", "2-1", "-1", "1,1", "x", "2147483648",
 		"1=2" };
 	struct goal goal;
 

@@ -437,9 +437,9 @@ static void only_a_very_long_pattern_is_not_printed(void **unused)
 		text_accepting(arena_printf(ar, "%01990d", 0)).accept, "matches all 20 topics"));
 }
 
-static void only_ids_with_commas_are_a_list(void **unused)
+static void only_ids_and_ranges_are_a_list(void **unused)
 {
-	static const char *const bad[] = { "", "3,", ",3", "-1", "3 4", "x", "99999999999" };
+	static const char *const bad[] = { "", "3,", ",3", "-1", "4-3", "x", "99999999999" };
 
 	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
 		assert_false(whatif_parse_nodes(bad[i], &question.nodes));
@@ -508,7 +508,7 @@ UNIT_MAIN()
 		TEST(consumers_stop_under_min_isr_from_kafka_3_7_on),
 		TEST(one_pattern_serves_a_rolling_restart),
 		TEST(only_a_very_long_pattern_is_not_printed),
-		TEST(only_ids_with_commas_are_a_list),
+		TEST(only_ids_and_ranges_are_a_list),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads a typed list of broker ids. */
+#include "core/cluster/types/id_list.h"
+
+#include <string.h>
+
+#include "base/oddchar.h"
+#include "base/str.h"
+#include "base/utf8.h"
+
+/* No cluster has so many brokers, so a longer list of ranges is a typing error. */
+enum { RANGES_MAX_IDS = 2000 };
+
+/* Returns -1 if no id is at *s. */
+static int32_t read_id(const char **s)
+{
+	size_t length = strspn(*s, "0123456789");
+	int32_t id = str_number(*s, length);
+
+	*s += length;
+	return id;
+}
+
+static bool read_dash(const char **s)
+{
+	int32_t cp;
+
+	if (**s == '\0')
+		return false;
+	size_t length = utf8_decode(*s, strnlen(*s, 4), &cp);
+	const struct oddchar *odd = oddchar_of(cp);
+	bool is_dash = cp == '-' || (odd && odd->plain == '-');
+
+	if (is_dash)
+		*s += length;
+	return is_dash;
+}
+
+/* Reads "3" or "3-5". */
+static bool read_item(const char **s, struct ids *out)
+{
+	int32_t first = read_id(s);
+	int32_t last = first;
+
+	if (first < 0)
+		return false;
+	if (read_dash(s)) {
+		last = read_id(s);
+		if (last < first || (int64_t)out->n + last - first >= RANGES_MAX_IDS)
+			return false;
+	}
+	for (int64_t id = first; id <= last; id++)
+		ids_push(out, (int32_t)id);
+	return true;
+}
+
+bool id_list_parse(const char *text, struct ids *out)
+{
+	*out = (struct ids){ 0 };
+	text = oddchar_skip_blanks(text);
+	while (read_item(&text, out)) {
+		text = oddchar_skip_blanks(text);
+		if (*text == '\0')
+			return true;
+		if (*text == ',')
+			text = oddchar_skip_blanks(text + 1);
+	}
+	ids_fini(out);
+	return false;
+}
