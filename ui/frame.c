@@ -2,9 +2,9 @@
 #include "ui/frame.h"
 
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/change/address_map.h"

@@ -11,12 +11,12 @@
 
 #include <signal.h>
 #include <stdio.h>
-#include <sys/param.h>
 
 #include "app/exit.h"
 #include "app/world/loop.h"
 #include "base/err.h"
 #include "base/log.h"
+#include "base/minmax.h"
 #include "core/duties/duties.h"
 #include "core/model/model.h"
 #include "ui/dispatch.h"

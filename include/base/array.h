@@ -44,4 +44,7 @@ void *array_grow_(void *v, size_t *cap, size_t need, size_t size);
 void *array_insert_(void *v, size_t n, size_t at, size_t size);
 void array_remove_(void *v, size_t n, size_t at, size_t size);
 
+/* The number of elements of a fixed array. The compiler warns if `v` is a pointer. */
+#define array_length(v) (sizeof(v) / sizeof(*(v)))
+
 #endif

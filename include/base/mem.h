@@ -3,7 +3,7 @@
  * Allocators that end the program cleanly when memory is gone, and the arena
  * that frees a whole view at once.
  *
- * No mem_* function returns NULL. Asking for zero bytes is a bug (assert).
+ * No mem_* function returns NULL, not even for zero bytes.
  * Thread: any; an arena belongs to one thread at a time.
  */
 #ifndef BASE_MEM_H

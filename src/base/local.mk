@@ -13,6 +13,7 @@ libbase_a_SOURCES = \
 	include/base/log.h \
 	include/base/map.h \
 	include/base/mem.h \
+	include/base/minmax.h \
 	include/base/oddchar.h \
 	include/base/secret.h \
 	include/base/shorten.h \

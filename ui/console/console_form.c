@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Edits and paints the field of a form that is under the cursor. */
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "ui/console/console.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/term.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Lets the operator choose a broker for the cell under the cursor. Enter alone changes nothing. */
-#include <sys/param.h>
-
+#include "base/minmax.h"
 #include "planner_parts.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/term.h"

@@ -3,8 +3,8 @@
 #include "ui/views/pane_paint.h"
 
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "core/cluster/freshness.h"
 #include "ui/terminal/canvas.h"

@@ -4,7 +4,8 @@
 
 #include <assert.h>
 #include <limits.h>
-#include <sys/param.h>
+
+#include "base/minmax.h"
 
 enum {
 	/* The terminal's columns from which a second pane is at the right. */

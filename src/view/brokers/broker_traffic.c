@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "broker_traffic.h"
 
-#include <sys/param.h>
-
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "view/list/advice.h"
 

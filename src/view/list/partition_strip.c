@@ -2,9 +2,8 @@
 /* The sign and the colour of each state of a partition. */
 #include "view/list/partition_strip.h"
 
-#include <sys/param.h>
-
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "core/cluster/cluster.h"
 #include "view/text/topic_facts.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The overview's consumer groups with charts of their lag. it->of is a struct consumer_group. */
-#include <sys/param.h>
-
+#include "base/minmax.h"
 #include "core/groups/readers.h"
 #include "core/rates/rates.h"
 #include "panes.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The overview's counters of partitions, with their charts. Spare rows show the worst topics. */
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "chart.h"
 #include "core/timeline/timeline.h"

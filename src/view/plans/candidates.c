@@ -2,8 +2,8 @@
 /* Explains the cursor's row: why it changes, and which other brokers could take its replica. */
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "core/reassign/plan_trial.h"
 #include "view/plans/plan_form.h"

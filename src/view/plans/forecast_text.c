@@ -3,9 +3,9 @@
 #include "view/plans/forecast_text.h"
 
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/array.h"
+#include "base/minmax.h"
 #include "base/shorten.h"
 #include "base/str.h"
 #include "base/utf8.h"

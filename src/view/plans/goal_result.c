@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Plans a goal, and shows the result next to the page Goal. */
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "core/run/reversal.h"
 #include "view/plans/plan_form.h"

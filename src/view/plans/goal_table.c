@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The tables of the page Goal: brokers and log dirs, with their check boxes. */
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 2 of a plan: its partitions as a list, and as a matrix with a column per broker. */
 #include <string.h>
-#include <sys/param.h>
 
 #include "base/array.h"
+#include "base/minmax.h"
 #include "view/plans/plan_fields.h"
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The columns of the brokers in the matrix, their cells, and the cursor. */
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"

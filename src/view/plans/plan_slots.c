@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The cells of the plan's list, one for each replica: "1015  1016 [1017 > 1020 d1]". */
 #include <string.h>
-#include <sys/param.h>
 
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"

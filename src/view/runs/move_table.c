@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The partitions that a run moves now, or else what the run waits for. */
-#include <sys/param.h>
-
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "view/list/form.h"
 #include "view/runs/run_views.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The list of topics, and the fields of `kafops topics`. A row's key is the topic's name. */
-#include <sys/param.h>
-
+#include "base/minmax.h"
 #include "base/utf8.h"
 #include "core/select/choice.h"
 #include "view/list/rate_fields.h"

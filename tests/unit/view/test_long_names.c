@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/map.h"
 #include "core/change/name_part.h"
 #include "core/moves/moves.h"
@@ -175,7 +176,7 @@ static void no_two_topics_have_the_same_part(void **state)
 		LEDGER "store-number-003-data", LEDGER "development-test-KSTREAM-journal",
 		LEDGER "production-KSTREAM-journal", LEDGER "aggregate-output",
 		LEDGER "v2-aggregate-output", NULL };
-	const char *parts[sizeof(names) / sizeof(*names)];
+	const char *parts[array_length(names)];
 
 	for (size_t i = 0; names[i]; i++)
 		part_of(names[i]);
