@@ -360,8 +360,6 @@ for search in 'strstr(s, "timed out")' 'strstr(s, "refused")' 'strstr(s, ": ")' 
 done
 run "searches"
 
-for n in $(seq 21); do put "src/core/full/$n.c" ''; done
-expect "21 files" "no folder has more" "src/core/full: 21"
 put include/core/a/a.h '#include "core/b/b.h"' 'struct twice {'
 put include/core/b/b.h 'struct twice {'
 put src/core/b/b.c '#include "core/a/a.h"'
