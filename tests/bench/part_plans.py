@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The speed of plans for 200,000 partitions on 63 scripted brokers, and their quality."""
 
+import re
 import subprocess
 from statistics import median
 
@@ -9,7 +10,7 @@ from terminal import both_consoles
 from turns import PROGRAMS, TOOLS, command_ms, figure, pick, scripted_brokers, take_turns
 from verdict import OURS, RELEASE, TIME, Peer, Row, compare_with_peer, number
 
-EDITED_ROW = r"(?m)^> \S+ +\d+ +\*"
+CURSOR_ROW = r"(?m)^> \S+ +\d+ [^│\n]*"
 
 
 def plan_ms(program, source, *goal):
@@ -33,12 +34,17 @@ def rested_ms(console, key):
     return console.press(key)
 
 
+def numbers_in_row(console):
+    return re.findall(r"\d+", console.shows(CURSOR_ROW)[0])
+
+
 def list_edit(console, keys):
-    """Types a replica list, accepts it, and undoes the edit. An edited row has a star."""
+    """Types a replica list, accepts it, and undoes the edit."""
+    before = numbers_in_row(console)
     times = [rested_ms(console, key) for key in keys + "\x151,2,3\r"]
-    assert console.shows(EDITED_ROW)
+    assert numbers_in_row(console) != before
     undo = rested_ms(console, "u")
-    assert not console.shows(EDITED_ROW)
+    assert numbers_in_row(console) == before
     return sum(times) + undo
 
 
