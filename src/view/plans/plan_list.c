@@ -23,7 +23,7 @@ struct plan_rows {
 	size_t n, cap;
 	struct arena *names;
 	uint64_t gen, version;
-	bool searches_partition, searches_cells;
+	bool searches_partition, searches_cells, has_errors;
 	size_t topic_columns, partition_columns, ids_columns;
 	struct slot_room slots;
 	size_t leader_columns;
@@ -270,7 +270,7 @@ static size_t describe_rows(struct view *view)
 		ed->last.topic ? plan_find(ed->plan, ed->last.topic, ed->last.partition) : NULL;
 	struct plan_rows *rows = view->state;
 
-	plan_describe_step(view, 2);
+	rows->has_errors = plan_describe_step(view, 2);
 	view_empty(view,
 		"No partition changes. {Check} to see the findings, or {all} to show all "
 		"partitions.");
@@ -298,10 +298,9 @@ static void describe_list(struct view *view)
 	size_t leader = MAX(rows->slots.first, strlen(" LEADER "));
 	size_t aligned = rows->slots.all + leader - (strlen("[]") + rows->slots.id);
 	struct column *cells = view_column_at(view, view_column(view->type, "replicas"));
-	bool has_errors = plan_check_totals(view->world->form->ed->check).n_errors > 0;
 
 	rows->leader_columns = 0;
-	if (name + aligned + COPY_COLUMNS + (has_errors ? ERROR_COLUMNS : 0) <= room) {
+	if (name + aligned + COPY_COLUMNS + (rows->has_errors ? ERROR_COLUMNS : 0) <= room) {
 		rows->leader_columns = leader;
 		cells->heading = arena_printf(
 			view->page.text, " %-*sREPLICAS", (int)rows->leader_columns, "LEADER");
