@@ -41,11 +41,24 @@ static size_t count_of_topic(const struct disks *disks, const char *topic, const
 	return n;
 }
 
+/* The usual case: each log counts for the size of a listed topic, so none is a future log. */
+static bool are_all_logs_listed(const struct cluster *cl)
+{
+	size_t n_logs = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->disks)
+			n_logs += cl->brokers[i]->disks->n_replicas;
+	return n_logs == cl->n_sized;
+}
+
 /* Walks both sorted lists together. */
 static size_t count_replicas(const struct cluster *cl, const struct broker *br, const char *dir)
 {
 	size_t n = 0, at = 0;
 
+	if (are_all_logs_listed(cl))
+		return 0;
 	for (size_t i = 0; i < br->disks->n_names; i++) {
 		const char *name = br->disks->names[i];
 		int order = 1;
