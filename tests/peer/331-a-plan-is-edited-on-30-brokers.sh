@@ -34,7 +34,7 @@ ok 'one key checks all that were found' wait_text 'partitions change'
 keys Escape && go_down_to Topics && typed all
 ok 'a field takes the word that it offers' wait_text '1,999 topics'
 keys Down && pasted payments-settlement-ledger-prod-v9-KSTREAM-AGGREGATE-STATE-STORE-0000000003-changelog
-ok 'a mistyped long name in Except is reported in sight' wait_text 'No topic matches'
+ok 'a mistyped long name in Except is reported in sight' screen_has 'No topic matches'
 keys C-u && pasted "$(alone topics --json | jq -r '.items[].topic' | grep -v fraud-detection | head -n 1000)"
 ok 'Except takes 1,000 names' wait_text '1,000 topics'
 keys Down && typed 1012:nvme-d2,1012:nvme-d3

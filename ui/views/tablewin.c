@@ -50,7 +50,7 @@ static size_t tablewin_last_line(const struct tablewin *tw, const struct table *
 		return tw->row;
 	struct arena *ar = arena_new(0);
 	struct row ro = table_row(tb, next, ar);
-	bool is_error = ro.is_wide && ro.cells[0].style == CELL_WRONG;
+	bool is_error = !ro.is_wide && ro.cells[tb->n_cols - 1].style == CELL_WRONG;
 
 	arena_free(&ar);
 	return is_error ? next : tw->row;
