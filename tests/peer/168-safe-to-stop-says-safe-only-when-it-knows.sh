@@ -8,7 +8,7 @@ verdict() { answer_of '[.safe, .verdict, .complete]' safe-to-stop "$@"; }
 safe='0 [true,"safe",true]' unknown='5 [null,"unknown",false]'
 
 brokers_up 3
-for arguments in '' two 1,,2 '1 2' '1 --for 1s' '1 --accept (' '1 --from zookeeper'; do
+for arguments in '' two 1,,2 '1 b' '1 --for 1s' '1 --accept (' '1 --from zookeeper'; do
     # shellcheck disable=SC2086  # none or several
     is "'$arguments' is wrong usage" "$(answer_of . safe-to-stop $arguments)" '2 '
 done
