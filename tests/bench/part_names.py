@@ -18,7 +18,8 @@ def first_screen_ms(program, source):
 
 
 def figures():
-    with scripted_brokers("--topics", 20000, "--partitions", 10, "--brokers", 30, "--prefix", PREFIX) as brokers:
+    shape = ("--topics", 20000, "--partitions", 10, "--brokers", 30, "--prefix", PREFIX)
+    with scripted_brokers(*shape) as brokers:
         samples = take_turns(9, lambda program: first_screen_ms(program, brokers.source))
         yield figure("First screen, long names", TIME, samples)
         plan_ms(PROGRAMS[RELEASE], brokers.source, "--drain", "8", "--output-file", PLAN)

@@ -205,8 +205,8 @@ static void add_sample(struct replica_growth *growth, int64_t gain, dur_ms apart
 }
 
 /*
- * Reports can be a minute apart, but the free room is read in between. Returns how many times faster
- * than on average the log dir has filled since the last such reading, and at least 1.
+ * Reports can be a minute apart, but the free room is read in between. Returns how many times
+ * faster than on average the log dir has filled since the last such reading, and at least 1.
  */
 static double surge_of(const struct size_comparison *cmp, const struct disk_replica *was,
 	const struct disk_replica *re)

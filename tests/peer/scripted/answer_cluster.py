@@ -186,8 +186,10 @@ def stored_replicas(request, wanted):
         if topic.deleted and request.cluster.ends_deletions:
             continue
         for number, part in topic.partitions.items():
-            if request.broker in part.replicas and part.size is not None and (wanted is None or (name, number) in wanted):
-                for path, size, is_future in copies(roles, request.broker, part, zlib.crc32(name.encode()) + number):
+            is_wanted = wanted is None or (name, number) in wanted
+            if is_wanted and request.broker in part.replicas and part.size is not None:
+                spread = zlib.crc32(name.encode()) + number
+                for path, size, is_future in copies(roles, request.broker, part, spread):
                     stored[path][name].append(pack("iqq?", number, size, 0, is_future))
     return stored
 

@@ -50,7 +50,8 @@ def partition(chance):
     """One replica in each rack, and none on the broker that is down."""
     places = [chance.choice(range(rack, BROKERS - 1, len(RACKS))) for rack in range(len(RACKS))]
     chance.shuffle(places)
-    return Partition(replicas=[FIRST_BROKER + place for place in places], size=chance.randrange(20, 9000) * MIB)
+    replicas = [FIRST_BROKER + place for place in places]
+    return Partition(replicas=replicas, size=chance.randrange(20, 9000) * MIB)
 
 
 def group(number, name, topic):
@@ -69,11 +70,11 @@ def start():
     topics[BLOCKED] = Topic({0: Partition(replicas=[1001, 1002, FIRST_BROKER + BROKERS - 1])})
     for name in names[1:42:10]:
         copy = {1004: Log(size=1200 * MIB)}
-        topics[name] = Topic({0: Partition(replicas=[1004, 1002, 1003, 1001], isr=[1001, 1002, 1003], adding=[1004],
-                                           removing=[1001], size=4000 * MIB, logs=copy)})
+        topics[name] = Topic({0: Partition(replicas=[1004, 1002, 1003, 1001], isr=[1001, 1002, 1003],
+                                           adding=[1004], removing=[1001], size=4000 * MIB, logs=copy)})
     topics[names[2]] = Topic({0: Partition(replicas=[1007, 1008, 1009], size=4000 * MIB,
                                            logs={1007: Log(dir=DIRS[0], future_dir=DIRS[3])})})
     groups = {f"connect-warehouse-loader-prod-shard-{number:03}-exactly-once-sink-consumer-group":
               group(number, name, topics[name]) for number, name in enumerate(names[-GROUPS:])}
-    return Cluster(controller=FIRST_BROKER, brokers=dict(map(broker, range(BROKERS))), topics=topics, groups=groups,
-                   ends_deletions=False, ends_moves=False)
+    return Cluster(controller=FIRST_BROKER, brokers=dict(map(broker, range(BROKERS))), topics=topics,
+                   groups=groups, ends_deletions=False, ends_moves=False)
