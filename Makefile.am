@@ -85,7 +85,7 @@ require-image:
 
 # One file for hosts where nothing can be installed. It needs glibc, no older than that of the system it is built on.
 EXTRA_PROGRAMS = kafops-portable
-kafops_portable_SOURCES = src/main.c src/io/net/portable.c
+kafops_portable_SOURCES = src/main.c src/io/net/portable.c src/io/net/portable_kerberos.c
 kafops_portable_LDFLAGS = $(AM_LDFLAGS) -static-libgcc -s
 kafops_portable_LDADD = libbatch.a libui.a libapp.a libview.a libio.a libwire.a libcore.a libbase.a $(PORTABLE_LIBS)
 needs_libraries = { echo 'make $@ needs static libraries. Debian: apt-get install liblz4-dev libzstd-dev zlib1g-dev' >&2; exit 1; }

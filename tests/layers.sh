@@ -139,11 +139,12 @@ library "librdkafka only in io/rdk" '^(librdkafka\/|rdkafka)' \
 library "OpenSSL only in io/net_tls*, io/stores*, io/msk_sign and io/static" '^openssl\/' \
 	'^(src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h|src\/io\/token\/msk_sign\.c|src\/io\/static\.c)$'
 library "Cyrus SASL only in io/sasl" '^sasl\/' '^(src|include)\/io\/net\/(sasl|portable)\.[ch]$'
-library "GSSAPI only in io/sasl_kerberos" '^(gssapi|krb5)' '^src\/io\/net\/sasl_kerberos\.c$'
+library "GSSAPI only in io/net/*_kerberos" '^(gssapi|krb5)' '^src\/io\/net\/(sasl|portable)_kerberos\.c$'
 library "libcurl only in io/token/http" '^curl\/' '^src\/io\/token\/http\.c$'
 
 # What is neither of the above must stand here: one look before it grows.
-# dlfcn.h is left out on purpose: it would call past nm. Only io/token/http has it, for libcurl.
+# dlfcn.h is left out on purpose: it would call past nm. Only the files that load libcurl and Kerberos have it.
+loaders='^src\/io\/(token\/http|net\/portable_kerberos)\.c$'
 libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h fnmatch.h getopt.h grp.h inttypes.h
 	langinfo.h limits.h locale.h malloc.h math.h netdb.h netinet/in.h netinet/tcp.h nss.h poll.h pthread.h pwd.h
 	setjmp.h signal.h stdalign.h stdarg.h stdatomic.h stdbool.h stddef.h stdint.h stdio.h stdlib.h
@@ -152,7 +153,7 @@ libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h fnma
 	sys/uio.h sys/un.h sys/utsname.h sys/wait.h sys/xattr.h syslog.h termios.h time.h unistd.h wchar.h wctype.h'
 libc_headers=$(echo $libc_headers)
 includes_where "other angled headers are libc's" \
-	"form == \"angled\" && what !~ /$outside/ && !in_list(what, libc) && !(what == \"dlfcn.h\" && path == \"src/io/token/http.c\")"
+	"form == \"angled\" && what !~ /$outside/ && !in_list(what, libc) && !(what == \"dlfcn.h\" && path ~ /$loaders/)"
 
 # ---- sources of facts --------------------------------------------------------
 

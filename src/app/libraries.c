@@ -5,10 +5,10 @@
 
 #include "base/json.h"
 #include "core/pattern/pattern.h"
+#include "io/net/kerberos.h"
 #include "io/net/net_tls.h"
 #include "io/rdk/rdk.h"
 #include "io/net/sasl.h"
-#include "io/net/sasl_kerberos.h"
 #include "io/token/http.h"
 #include "io/zookeeper/zk.h"
 
@@ -24,7 +24,7 @@ static const char *zk_library_built(void)
 const char *libraries_get(size_t i)
 {
 	static const char *(*const all[])(void) = {
-		rdk_library, zk_library_built, json_library, pattern_library, net_tls_library, sasl_library, sasl_kerberos_library,
+		rdk_library, zk_library_built, json_library, pattern_library, net_tls_library, sasl_library, kerberos_library,
 		http_library,
 	};
 

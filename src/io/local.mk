@@ -16,6 +16,7 @@ libio_a_SOURCES = \
 	include/io/kafka/kafka_write.h \
 	include/io/kafka/kclient.h \
 	include/io/linkage.h \
+	include/io/net/kerberos.h \
 	include/io/net/net.h \
 	include/io/net/net_tls.h \
 	include/io/net/resolve.h \
@@ -90,6 +91,7 @@ libio_a_SOURCES = \
 	src/io/kafka/steps.c \
 	src/io/kafka/steps.h \
 	src/io/linkage.c \
+	src/io/net/kerberos.c \
 	src/io/net/net.c \
 	src/io/net/net_tls.c \
 	src/io/net/net_tls_check.c \

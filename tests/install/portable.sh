@@ -24,7 +24,7 @@ done
 
 is 'it needs no library but those of glibc' "$(libraries | grep -vE '/(ld-linux[^/]*|lib(c|m|dl|pthread|resolv|rt))\.so\.[0-9]+$')" ''
 is 'it starts where nothing else is installed' "$(head -n 1 "$scratch/version")" "$("$KAFOPS" --version | head -n 1)"
-ok '--version says that it has no Kerberos' grep -q 'no Kerberos' "$scratch/version"
+ok '--version says that this host has no Kerberos' grep -q 'no Kerberos .* on this host' "$scratch/version"
 ok '... and that this host has no libcurl' grep -q 'no libcurl on this host' "$scratch/version"
 
 # settings URL: client credentials for the scripted brokers.

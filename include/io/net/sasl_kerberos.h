@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Whose Kerberos credentials a login by GSSAPI takes, for io/net/sasl alone. The portable program has no Kerberos: io/net/portable.c
- * takes the place of io/net/sasl_kerberos.c there.
+ * Whose Kerberos credentials a login by GSSAPI takes, for io/net/sasl alone.
  *
  * As Krb5LoginModule has it: of a keytab the ticket of the named principal, wherever in the keytab that stands; else a ticket
  * that is there, in the named cache or in Kerberos's own, of the named principal if there is a name. Tickets from a
@@ -22,8 +21,5 @@ void sasl_kerberos_free(void **cred); /* NULL is fine */
 
 /* Always false: what Cyrus's plug-in says (sasl_errdetail) of a step that failed, as a sentence. `host` is the broker's. */
 bool sasl_kerberos_fails(const struct client_login *how, const char *host, const char *detail, struct err *err);
-
-/* The library and its version, for `kafops --version`: "MIT Kerberos 1.20.1 (at build time)", or that the program has none. */
-const char *sasl_kerberos_library(void);
 
 #endif

@@ -1,45 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the programs of `make portable` and `make release` have instead of system parts: no Kerberos, no plug-ins of Cyrus
+ * What the programs of `make portable` and `make release` have instead of system parts: no plug-ins of Cyrus
  * SASL from the host, and the CA certificates wherever the host has them. Linked into these programs only, before libio.a.
  */
 #include <sasl/sasl.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/err.h"
-#include "io/linkage.h"
-#include "io/net/sasl_kerberos.h"
-
-/* ---- Kerberos: takes the place of io/net/sasl_kerberos.c, because Debian has no static Kerberos libraries ------------- */
-
-bool sasl_kerberos_take(const struct client_login *how, void **cred, struct err *err)
-{
-	*cred = NULL;
-	return err_set(err, ERR_UNSUPPORTED, "GSSAPI: the %s kafops has no Kerberos. Install the Debian package, or build kafops on "
-		       "this host", linkage_is_static() ? "static" : "portable");
-}
-
-void sasl_kerberos_free(void **cred)
-{
-	*cred = NULL;
-}
-
-bool sasl_kerberos_fails(const struct client_login *how, const char *host, const char *detail, struct err *err)
-{
-	return err_set(err, ERR_UNSUPPORTED, "GSSAPI: %s", detail);
-}
-
-const char *sasl_kerberos_library(void)
-{
-	if (linkage_is_static())
-		return "no Kerberos (GSSAPI) in the static program";
-	return "no Kerberos (GSSAPI) in the portable program";
-}
-
 /* ---- Cyrus SASL ------------------------------------------------------------------------------ */
 
-/* The static library names these plug-ins too. They would need Kerberos and databases. */
+/* The static library names these plug-ins too. They would need databases. */
 #define NO_PLUG_IN(name)                                                                           \
 	int name(const void *utils, int max_version, int *version, void *plug_ins, void *more);    \
 	int name(const void *utils, int max_version, int *version, void *plug_ins, void *more)     \
@@ -47,11 +17,17 @@ const char *sasl_kerberos_library(void)
 		return SASL_NOMECH;                                                                \
 	}
 
-NO_PLUG_IN(gssapiv2_client_plug_init)
-NO_PLUG_IN(gssapiv2_server_plug_init)
 NO_PLUG_IN(ldapdb_auxprop_plug_init)
 NO_PLUG_IN(sasldb_auxprop_plug_init)
 NO_PLUG_IN(sql_auxprop_plug_init)
+
+#define NEVER_CALLED(name) void name(void); void name(void) { abort(); }
+
+/* The server's half of the GSSAPI plug-in. io/net/portable_kerberos.c has the client's half. */
+NEVER_CALLED(gss_accept_sec_context)
+NEVER_CALLED(gss_canonicalize_name)
+NEVER_CALLED(gss_compare_name)
+NEVER_CALLED(krb5_gss_register_acceptor_identity)
 
 /* ---- curl ------------------------------------------------------------------------------------ */
 
@@ -63,15 +39,13 @@ int curl_global_init(long flags)
 	return 0;
 }
 
-#define NO_CURL(name) void name(void); void name(void) { abort(); }
-
-NO_CURL(curl_easy_cleanup)
-NO_CURL(curl_easy_getinfo)
-NO_CURL(curl_easy_init)
-NO_CURL(curl_easy_perform)
-NO_CURL(curl_easy_setopt)
-NO_CURL(curl_slist_append)
-NO_CURL(curl_slist_free_all)
+NEVER_CALLED(curl_easy_cleanup)
+NEVER_CALLED(curl_easy_getinfo)
+NEVER_CALLED(curl_easy_init)
+NEVER_CALLED(curl_easy_perform)
+NEVER_CALLED(curl_easy_setopt)
+NEVER_CALLED(curl_slist_append)
+NEVER_CALLED(curl_slist_free_all)
 
 /* ---- paths ----------------------------------------------------------------------------------- */
 

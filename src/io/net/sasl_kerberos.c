@@ -12,6 +12,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
+#include "io/net/kerberos.h"
 
 enum { WHY_MAX = 160, CACHE_NAME_MAX = 320 };
 
@@ -116,6 +117,8 @@ bool sasl_kerberos_take(const struct client_login *how, void **cred, struct err 
 	bool is_ok;
 
 	*cred = NULL;
+	if (!kerberos_load(err))
+		return false;
 	if (how->use_keytab && how->keytab && !check_file(how->keytab, "keyTab", err))
 		return false;
 	if (!how->use_keytab && how->ticket_cache && !check_file(how->ticket_cache, "ticketCache", err))
@@ -158,10 +161,4 @@ bool sasl_kerberos_fails(const struct client_login *how, const char *host, const
 		return err_set(err, ERR_NET, "GSSAPI: %s (krb5.conf names the KDCs)", why);
 	return err_set(err, ERR_REFUSED, "GSSAPI: no ticket for the broker as %s/%s: %s (sasl.kerberos.service.name, or the "
 		       "broker's name)", service, host, why);
-}
-
-/* MIT's libraries can't be asked for their version. */
-const char *sasl_kerberos_library(void)
-{
-	return "MIT Kerberos " KERBEROS_VERSION " (at build time)";
 }

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The Kerberos library of this program. kafops links it (io/net/kerberos.c), and the portable
+ * program loads it from the host (io/net/portable_kerberos.c).
+ *
+ * Thread: any.
+ */
+#ifndef IO_NET_KERBEROS_H
+#define IO_NET_KERBEROS_H
+
+#include <stdbool.h>
+
+struct err;
+
+/* Fails with ERR_UNSUPPORTED if this program can't have the library. */
+bool kerberos_load(struct err *err) __attribute__((warn_unused_result));
+
+/* The line for `kafops --version`. */
+const char *kerberos_library(void);
+
+#endif
