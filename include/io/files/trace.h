@@ -2,8 +2,8 @@
 /*
  * Writes the event stream to a file and plays it back with its own clock.
  *
- * Format, JSON lines, version 1. The first line is the header:
- *   {"kafops_trace":1,"program":"kafops 0.1.0","started_at":"2026-...Z","zookeeper":"zk1:2181/kafka"}
+ * Format, JSON lines, version 2. The first line is the header:
+ *   {"kafops_trace":2,"program":"kafops 1.2.0","started_at":"2026-...Z","zookeeper":"zk1:2181/kafka"}
  * then one line an event, "t" being milliseconds since started_at:
  *   {"t":12,"ev":"znode","epoch":1,"path":"/brokers/ids/3","rc":"ok","data":"{...}","stat":{...}}
  *   {"t":12,"ev":"children","epoch":1,"path":"/brokers/topics","rc":"ok","children":["a"],"stat":{...}}
@@ -30,6 +30,7 @@
  * Without ZooKeeper, an answer has "alone":true, and an "unanswered" may have "doubt": zookeeper or controller (enum doubt).
  * "traffic" is a read of a round. It has "what", and the fields of "answer" or of "unanswered"; "api" and "rc" are optional.
  * "group" or "time" is what the answer doesn't repeat of its request. The start and the end of a round have only "what".
+ * Version 1 has no "peer metadata", "narrow" and "sizes" as "what".
  * Thread: UI thread.
  */
 #ifndef IO_FILES_TRACE_H

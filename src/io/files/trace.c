@@ -303,7 +303,7 @@ static bool read_header(struct trace *tr, const json_t *obj, struct err *err)
 	if (!read_rfc3339(started_at, &tr->started_at))
 		return err_set(err, ERR_FORMAT, "started_at: expected a time like 2026-01-02T03:04:05.678Z");
 	if (version > TRACE_VERSION)
-		return err_set(err, ERR_UNSUPPORTED, "the trace has version %lld. This kafops reads version %d",
+		return err_set(err, ERR_UNSUPPORTED, "the trace has version %lld. This kafops reads up to version %d",
 			       (long long)version, TRACE_VERSION);
 	tr->zookeeper = mem_strdup(zookeeper);
 	return true;
