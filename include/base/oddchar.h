@@ -19,6 +19,8 @@ struct oddchar {
 const struct oddchar *oddchar_of(int32_t cp);
 /* The first odd character in s[0..n), and its code point. */
 const struct oddchar *oddchar_find(const char *s, size_t n, int32_t *cp);
+/* Returns the length of the odd character at `s` if it stands for `plain`, and else 0. */
+size_t oddchar_length(const char *s, char plain);
 /* Skips blanks and tabs, and the odd characters that stand for a blank. */
 const char *oddchar_skip_blanks(const char *s);
 /* Names the first odd character of `typed` in the error that refuses it. Returns false. */

@@ -8,6 +8,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -197,7 +198,7 @@ bool options_has_partitions(const char *topic)
 
 static const struct habit *habit_find(const char *word, enum subject subject)
 {
-	for (size_t i = 0; i < sizeof(habits) / sizeof(habits[0]); i++)
+	for (size_t i = 0; i < array_length(habits); i++)
 		if ((habits[i].subjects & subject) && str_same(habits[i].typed, word))
 			return &habits[i];
 	return NULL;
@@ -254,7 +255,7 @@ static size_t split_words(struct command_line *ln, int argc, const char *const *
 /* Notes what changes the meaning of other words. */
 static void survey_word(struct command_line *ln, const char *name, const char *value)
 {
-	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++)
+	for (size_t i = 0; i < array_length(signs); i++)
 		if (str_same(signs[i].typed, name) && signs[i].subject > ln->subject)
 			ln->subject = signs[i].subject;
 	ln->is_dry_run |= str_same(name, "--dry-run");
@@ -418,7 +419,7 @@ static void choose_output(struct command_line *ln)
 
 	if (has_output || is_own_describe || was_typed(ln, "--help"))
 		return;
-	for (size_t i = 0; i < sizeof(script_outputs) / sizeof(script_outputs[0]); i++) {
+	for (size_t i = 0; i < array_length(script_outputs); i++) {
 		const struct script_output *row = &script_outputs[i];
 
 		if (str_same(row->command, ln->command) && was_typed(ln, row->typed)) {
@@ -486,7 +487,7 @@ static bool is_unsafe_guess(const struct command_line *ln)
 
 static void put_differences(struct strbuf *out, const struct command_line *ln)
 {
-	for (size_t i = 0; i < sizeof(differences) / sizeof(differences[0]); i++) {
+	for (size_t i = 0; i < array_length(differences); i++) {
 		const struct habit_difference *row = &differences[i];
 		bool is_of_command = row->command == NULL || str_same(row->command, ln->command);
 

@@ -9,11 +9,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/configs/configs.h"
 
 /* The options point into the corrected words as they do into argv, until the process ends. */
@@ -26,30 +26,17 @@ static const char *keep(const char *text)
 	return arena_strdup(kept, text);
 }
 
-/* Returns the length of the odd character at `s` that stands for `plain`, or 0. */
-static size_t odd_length(const char *s, char plain)
-{
-	int32_t cp;
-
-	if (*s == '\0')
-		return 0;
-	size_t length = utf8_decode(s, strnlen(s, 4), &cp);
-	const struct oddchar *odd = oddchar_of(cp);
-
-	return odd && odd->plain == plain ? length : 0;
-}
-
 static bool ends_with_quote(const char *s)
 {
 	enum { QUOTE_BYTES = 3 };
 	size_t length = strlen(s);
 
-	return length >= QUOTE_BYTES && odd_length(s + length - QUOTE_BYTES, '"') > 0;
+	return length >= QUOTE_BYTES && oddchar_length(s + length - QUOTE_BYTES, '"') > 0;
 }
 
 static const char *without_quotes(const char *s)
 {
-	size_t quote = odd_length(s, '"');
+	size_t quote = oddchar_length(s, '"');
 	SCOPED_STRBUF(inner);
 
 	if (quote == 0 || !ends_with_quote(s + quote))
@@ -64,7 +51,7 @@ static const char *with_hyphens(const char *s, size_t n)
 	SCOPED_STRBUF(plain);
 
 	for (size_t at = 0; s[at] != '\0';) {
-		size_t length = at < n ? odd_length(s + at, '-') : 0;
+		size_t length = at < n ? oddchar_length(s + at, '-') : 0;
 
 		if (length > 0) {
 			strbuf_putc(&plain, '-');
@@ -80,7 +67,7 @@ static const char *with_hyphens(const char *s, size_t n)
 static const char *plain_name(const char *word)
 {
 	const char *name = with_hyphens(word, strcspn(word, "="));
-	bool has_one_dash = odd_length(word, '-') > 0 && name[1] >= 'a' && name[1] <= 'z';
+	bool has_one_dash = oddchar_length(word, '-') > 0 && name[1] >= 'a' && name[1] <= 'z';
 	SCOPED_STRBUF(longer);
 
 	if (!has_one_dash || strlen(name) <= strlen("-v"))
@@ -131,23 +118,18 @@ static bool takes_brokers(const char *option)
 		str_same(options_arg(option), "BROKERS");
 }
 
-static bool starts_with_digit(const char *word)
-{
-	return word[0] >= '0' && word[0] <= '9';
-}
-
 /* The shell splits "1 2" without quotes, and also in curly quotes. Returns the last word. */
 static int end_of_value(
 	const char *option, const char *value, int argc, const char *const *argv, int i)
 {
-	size_t quote = odd_length(value, '"');
+	size_t quote = oddchar_length(value, '"');
 
 	if (quote > 0 && !ends_with_quote(value + quote)) {
 		for (int last = i + 1; last < argc && plain_name(argv[last])[0] != '-'; last++)
 			if (ends_with_quote(argv[last]))
 				return last;
 	}
-	while (takes_brokers(option) && i + 1 < argc && starts_with_digit(argv[i + 1]))
+	while (takes_brokers(option) && i + 1 < argc && ascii_is_digit(argv[i + 1][0]))
 		i++;
 	return i;
 }
@@ -169,7 +151,7 @@ static const char *take_value(struct pasted_line *line, const char *option, cons
 
 	if (plain != value) {
 		line->odd_word = value;
-		line->had_quotes |= odd_length(value, '"') > 0;
+		line->had_quotes |= oddchar_length(value, '"') > 0;
 	}
 	return plain;
 }

@@ -44,16 +44,27 @@ const struct oddchar *oddchar_find(const char *s, size_t n, int32_t *cp)
 	return odd;
 }
 
+size_t oddchar_length(const char *s, char plain)
+{
+	int32_t cp;
+
+	if (*s == '\0')
+		return 0;
+	size_t length = utf8_decode(s, strnlen(s, 4), &cp);
+	const struct oddchar *odd = oddchar_of(cp);
+
+	return odd && odd->plain == plain ? length : 0;
+}
+
 const char *oddchar_skip_blanks(const char *s)
 {
-	for (size_t n; *s; s += n) {
-		int32_t cp;
+	for (;;) {
+		size_t length = *s == ' ' || *s == '\t' ? 1 : oddchar_length(s, ' ');
 
-		n = utf8_decode(s, strnlen(s, 4), &cp);
-		if (cp != ' ' && cp != '\t' && !(oddchar_of(cp) && oddchar_of(cp)->plain == ' '))
-			break;
+		if (length == 0)
+			return s;
+		s += length;
 	}
-	return s;
 }
 
 bool oddchar_explain(const char *typed, struct err *err)

@@ -61,16 +61,14 @@ static struct ids cells_of_row(const struct console *co)
 bool planner_move_in_row(struct console *co, bool to_right)
 {
 	struct screen *sc = screens_top(&co->st);
-	uint32_t at = 0;
 
 	if (sc->type->where != IN_PLAN || sc->frozen)
 		return false;
 	if (sc->view->reasons)
 		screen_requery(sc, session_now(co->ss));
 	struct ids order = cells_of_row(co);
+	size_t at = plan_place_of(order.v, order.n, co->planner->form.cursor.broker);
 
-	while (at < order.n && order.v[at] != co->planner->form.cursor.broker)
-		at++;
 	if (to_right && at + 1 < order.n)
 		steer_to(co, order.v[at + 1]);
 	else if (!to_right && at > 0)

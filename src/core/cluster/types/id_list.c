@@ -6,7 +6,6 @@
 
 #include "base/oddchar.h"
 #include "base/str.h"
-#include "base/utf8.h"
 
 /* No cluster has so many brokers, so a longer list of ranges is a typing error. */
 enum { RANGES_MAX_IDS = 2000 };
@@ -23,17 +22,10 @@ static int32_t read_id(const char **s)
 
 static bool read_dash(const char **s)
 {
-	int32_t cp;
+	size_t length = **s == '-' ? 1 : oddchar_length(*s, '-');
 
-	if (**s == '\0')
-		return false;
-	size_t length = utf8_decode(*s, strnlen(*s, 4), &cp);
-	const struct oddchar *odd = oddchar_of(cp);
-	bool is_dash = cp == '-' || (odd && odd->plain == '-');
-
-	if (is_dash)
-		*s += length;
-	return is_dash;
+	*s += length;
+	return length > 0;
 }
 
 /* Reads "3" or "3-5". */
