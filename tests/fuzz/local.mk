@@ -13,6 +13,7 @@ corpus_programs = \
 	tests/fuzz/replay_runs \
 	tests/fuzz/replay_settings \
 	tests/fuzz/replay_token \
+	tests/fuzz/replay_typed \
 	tests/fuzz/replay_wire \
 	tests/fuzz/replay_zkdata \
 	tests/fuzz/replay_zookeeper
@@ -26,6 +27,8 @@ tests_fuzz_replay_profiles_SOURCES = tests/fuzz/fuzz_profiles.c $(REPLAY_MAIN)
 tests_fuzz_replay_runs_SOURCES = tests/fuzz/fuzz_runs.c $(REPLAY_MAIN)
 tests_fuzz_replay_settings_SOURCES = tests/fuzz/fuzz_settings.c $(REPLAY_MAIN)
 tests_fuzz_replay_token_SOURCES = tests/fuzz/fuzz_token.c $(REPLAY_MAIN)
+tests_fuzz_replay_typed_SOURCES = tests/fuzz/fuzz_typed.c $(REPLAY_MAIN)
+tests_fuzz_replay_typed_LDADD = $(APP_LIBS)
 tests_fuzz_replay_wire_SOURCES = tests/fuzz/fuzz_wire.c $(REPLAY_MAIN)
 tests_fuzz_replay_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(REPLAY_MAIN)
 tests_fuzz_replay_zookeeper_SOURCES = tests/fuzz/fuzz_zookeeper.c $(REPLAY_MAIN)
@@ -41,6 +44,7 @@ test_programs += \
 	tests/fuzz/fuzz_runs \
 	tests/fuzz/fuzz_settings \
 	tests/fuzz/fuzz_token \
+	tests/fuzz/fuzz_typed \
 	tests/fuzz/fuzz_wire \
 	tests/fuzz/fuzz_zkdata \
 	tests/fuzz/fuzz_zookeeper
@@ -62,6 +66,9 @@ tests_fuzz_fuzz_settings_SOURCES = tests/fuzz/fuzz_settings.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_settings_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_token_SOURCES = tests/fuzz/fuzz_token.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_token_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_typed_SOURCES = tests/fuzz/fuzz_typed.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_typed_LDADD = $(tests_fuzz_replay_typed_LDADD)
+tests_fuzz_fuzz_typed_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_wire_SOURCES = tests/fuzz/fuzz_wire.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_wire_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(FUZZER_MAIN)
