@@ -59,7 +59,8 @@ size_t oddchar_length(const char *s, char plain)
 const char *oddchar_skip_blanks(const char *s)
 {
 	for (;;) {
-		size_t length = *s == ' ' || *s == '\t' ? 1 : oddchar_length(s, ' ');
+		bool is_plain_blank = *s == ' ' || *s == '\t';
+		size_t length = is_plain_blank ? 1 : oddchar_length(s, ' ');
 
 		if (length == 0)
 			return s;

@@ -30,7 +30,7 @@
  * Without ZooKeeper, an answer has "alone":true, and an "unanswered" may have "doubt": zookeeper or controller (enum doubt).
  * "traffic" is a read of a round. It has "what", and the fields of "answer" or of "unanswered"; "api" and "rc" are optional.
  * "group" or "time" is what the answer doesn't repeat of its request. The start and the end of a round have only "what".
- * Version 1 has no "peer metadata", "narrow" and "sizes" as "what".
+ * Version 2 adds "peer metadata", "follower starts", "sizes" and "narrow" as values of "what".
  * Thread: UI thread.
  */
 #ifndef IO_FILES_TRACE_H

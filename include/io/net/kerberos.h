@@ -12,7 +12,7 @@
 
 struct err;
 
-/* Fails with ERR_UNSUPPORTED if this program can't have the library. */
+/* Fails with ERR_UNSUPPORTED in the static program, or if the host lacks the library. */
 bool kerberos_load(struct err *err) __attribute__((warn_unused_result));
 
 /* The line for `kafops --version`. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The linked Kerberos library. In the portable programs, portable_kerberos.c replaces this file. */
+/* The linked Kerberos library. The portable and the static program have portable_kerberos.c. */
 #include "io/net/kerberos.h"
 
 bool kerberos_load(struct err *err)

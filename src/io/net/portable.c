@@ -23,7 +23,7 @@ NO_PLUG_IN(sql_auxprop_plug_init)
 
 #define NEVER_CALLED(name) void name(void); void name(void) { abort(); }
 
-/* The server's half of the GSSAPI plug-in. io/net/portable_kerberos.c has the client's half. */
+/* Only the GSSAPI plug-in's server code calls these. portable_kerberos.c forwards the client's calls. */
 NEVER_CALLED(gss_accept_sec_context)
 NEVER_CALLED(gss_canonicalize_name)
 NEVER_CALLED(gss_compare_name)

@@ -37,7 +37,7 @@ bool kerberos_load(struct err *err)
 	if (linkage_is_static())
 		return err_set(err, ERR_UNSUPPORTED,
 			"GSSAPI: the static kafops has no Kerberos. Install the portable program "
-			"(make portable), or build kafops on this host");
+			"(make portable) on a host with glibc 2.34 or later");
 	if (!has_library())
 		return err_set(err, ERR_UNSUPPORTED,
 			"GSSAPI: Kerberos needs " LIBRARY_FILE
