@@ -17,11 +17,19 @@ kills=(1 2 3 4 5 6 7)
 readonly execute=(rescue --operate --execute --accept-data-loss --recreate-empty --expect-partitions)
 
 topics=("${orders[@]/#/o}" "${kills[@]/#/k}" epochs m1 m2)
-write() { for topic in "${@:2}"; do seq "$1" $(($1 + 99)) | must kcat -P -b "$KAFOPS_BOOTSTRAP" -t "$topic" -p 0; done; }
 records() { kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$1" -e -q 2>/dev/null | sed -n '1p;$p' | xargs; }
 has_isr() { [ "$(items 'select(.topic | test("^[okm][0-9]")) | .isr | sort | join("")' describe | sort -u)" = "$1" ]; }
 state_of() { items '"\(.leader) \(.replicas | join(""))"' describe --topic "$1"; }
 raw() { PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/e2e/raw_client.py" "127.0.0.1:$BROKER2_PORT" "$@"; }
+
+# write FIRST TOPIC...: 100 records for each topic. Without idempotence, a retry can write them twice.
+write()
+{
+    local topic
+    for topic in "${@:2}"; do
+        seq "$1" $(($1 + 99)) | must kcat -P -X enable.idempotence=true -b "$KAFOPS_BOOTSTRAP" -t "$topic" -p 0
+    done
+}
 
 # move TOPIC LIST ACTION: with Kafka's tool.
 move()
