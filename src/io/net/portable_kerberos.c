@@ -70,7 +70,7 @@ OID(GSS_C_NT_USER_NAME, MIT_GSSAPI, 1, 1);                      /* RFC 2744 */
 OID(GSS_C_NT_HOSTBASED_SERVICE, MIT_GSSAPI, 1, 4);              /* RFC 2744 */
 OID(gss_mech_krb5, MIT_GSSAPI, 2);                              /* RFC 1964 */
 OID(GSS_KRB5_NT_PRINCIPAL_NAME, MIT_GSSAPI, 2, 1);              /* RFC 1964 */
-OID(GSS_C_SEC_CONTEXT_SASL_SSF, MIT_GSSAPI, 2, 5, 15);          /* gssapi_ext.h */
+OID(GSS_C_SEC_CONTEXT_SASL_SSF, MIT_GSSAPI, 2, 5, 15);          /* MIT only */
 OID(GSS_KRB5_CRED_NO_CI_FLAGS_X, 0x2a, 0x85, 0x70, 43, 13, 29); /* 1.2.752.43.13.29 */
 
 /* ---- functions ---- */
