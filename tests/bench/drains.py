@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Times throttled drains of broker 4, and watches the brokers' disks meanwhile. See drains.sh."""
+"""Times throttled drains of broker 4 or its first log dir, and watches the disks. See drains.sh."""
 
 import contextlib
 import json
@@ -13,7 +13,7 @@ import traceback
 from collections import Counter
 from dataclasses import dataclass
 
-from cluster import HOME, PLAN, SANDBOX, Cluster, entry, plan_text
+from cluster import HOME, PLAN, SANDBOX, Cluster, entry, log_dir, plan_text
 from tap import happens
 
 MB = 1_000_000
@@ -43,6 +43,7 @@ class Case:
     throttle: int = 2 * MB
     is_timed: bool = True  # False: one drain by kafops, not compared with Kafka's tool
     known_limit: float = RATIO_MAX  # above that: a goal that isn't reached; see doc/speed.md
+    is_log_dir: bool = False  # True: the replicas move from d1 to d2 of the same broker
 
 
 MIXED = [Topics(4, 20, 5 * MB), Topics(36, 20, 10_000)]
@@ -54,6 +55,7 @@ CASES = {
     "large": Case("4.4.0", [Topics(4, 8, 12_500_000)], known_limit=1.25),
     "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)],
                    known_limit=1.25),
+    "log-dir": Case("4.4.0", [Topics(4, 16, 5 * MB)], is_log_dir=True),
     "holds": Case("4.4.0", HALF_MB, throttle=4 * MB, is_timed=False),
     "holds-zookeeper": Case("2.8.2", HALF_MB, is_timed=False),
 }
@@ -86,7 +88,7 @@ def folders_of(broker):
 class Sample:
     begun: float
     ended: float
-    copied: Counter  # bytes by (broker, "in" or "out")
+    copied: Counter  # bytes by (broker, "in", "out" or "dir")
     n_left: int
 
 
@@ -107,16 +109,22 @@ class Timeline:
     def sample(self):
         begun = self.now()
         assert begun < 600, f"stuck: {sorted(self.open)[:10]}"
+        self.read_disks()
+        self.samples.append(Sample(begun, self.now(), self.copied.copy(), len(self.open)))
+
+    def count(self, name, folder, *lanes):
+        gain = max(log_bytes(folder) - self.sizes[name], 0)
+        self.sizes[name] += gain
+        self.copied.update(dict.fromkeys(lanes, gain))
+
+    def read_disks(self):
         folders = {broker: folders_of(broker) for broker in range(DRAINED, 0, -1)}
         for name, item in list(self.open.items()):
             target, leader = item["adding"][0], item["replicas"][0]
             if name in folders[target]:
-                gain = max(log_bytes(folders[target][name]) - self.sizes[name], 0)
-                self.sizes[name] += gain
-                self.copied.update({(target, "in"): gain, (leader, "out"): gain})
+                self.count(name, folders[target][name], (target, "in"), (leader, "out"))
             if name not in folders[DRAINED]:
                 del self.open[name]
-        self.samples.append(Sample(begun, self.now(), self.copied.copy(), len(self.open)))
 
     def lead(self, throttle):
         """The most bytes by which a broker has exceeded the throttle between any two samples."""
@@ -132,7 +140,24 @@ class Timeline:
                   *(f"{sample.copied[lane] / MB:7.1f}" for lane in lanes))
 
 
+class LogDirTimeline(Timeline):
+    """A copy counts until its folder has left the first log dir."""
+
+    def read_disks(self):
+        sources = os.listdir(log_dir(DRAINED, 1))
+        # A copy's folder is TOPIC-PARTITION.ID-future.
+        copies = {found.name.split(".")[0]: found.path for found in os.scandir(log_dir(DRAINED, 2))}
+        for name in list(self.open):
+            if name in copies:
+                self.count(name, copies[name], (DRAINED, "dir"))
+            if name not in sources:
+                del self.open[name]
+
+
 class Drain:
+    timeline_class = Timeline
+    throttle_option = "--throttle"
+
     def __init__(self, cluster, case):
         self.cluster, self.case = cluster, case
         self.items, self.forecast = [], None
@@ -163,11 +188,21 @@ class Drain:
             if topics.writes:
                 self.cluster.must("load", f"t{number}", topics.partitions, 1, topics.writes)
 
+    def goal(self):
+        return "--drain", DRAINED
+
+    def entry_for_tool(self, part):
+        """The tool gets no log dirs, because it would move each new replica a second time."""
+        return entry(part["topic"], part["replicas"], part["partition"])
+
+    def entry_for_undo(self, item):
+        return entry(item["topic"], item["replicas"], item["partition"])
+
     def plan(self):
         has_writes = any(topics.writes for topics in self.case.topics)
         sample = ["--sample", "12s"] if has_writes else []
         answer = json.loads(subprocess.check_output(self.kafops(
-            "plan", "--drain", DRAINED, "--throttle", self.case.throttle, "--output-file", PLAN,
+            "plan", *self.goal(), self.throttle_option, self.case.throttle, "--output-file", PLAN,
             "--json", *sample), stderr=subprocess.DEVNULL))
         self.items = answer["items"]
         self.forecast = answer["forecast"]["seconds_min"], answer["forecast"]["seconds_max"]
@@ -182,8 +217,7 @@ class Drain:
     def undo(self):
         """Also waits until the brokers' quotas have forgotten the drain."""
         forgotten = time.monotonic() + BURST_SECONDS + 1
-        UNDO.write_text(plan_text(*(entry(item["topic"], item["replicas"], item["partition"])
-                                    for item in self.items)))
+        UNDO.write_text(plan_text(*map(self.entry_for_undo, self.items)))
         command = self.kafops("reassign", "--operate", "--execute", "--reuse-old-copies",
                               "--reassignment-json-file", UNDO, "--expect-partitions", len(self.items))
         undone = subprocess.run(command, capture_output=True, text=True)
@@ -195,17 +229,13 @@ class Drain:
         return "Clearing broker-level throttles" in output
 
     def by_tool(self):
-        """The tool's --verify, which removes the throttles, isn't timed.
-
-        The tool gets no log dirs, because it would move each new replica a second time.
-        """
+        """The tool's --verify, which removes the throttles, isn't timed."""
         planned = json.loads(PLAN.read_text())["partitions"]
-        PLAN.write_text(plan_text(*(entry(part["topic"], part["replicas"], part["partition"])
-                                    for part in planned)))
-        timeline = Timeline(self.items)
+        PLAN.write_text(plan_text(*map(self.entry_for_tool, planned)))
+        timeline = self.timeline_class(self.items)
         with running([SANDBOX, "kafka", "reassign-partitions", "--bootstrap-server", self.cluster.servers,
                       "--execute", "--reassignment-json-file", PLAN,
-                      "--throttle", str(self.case.throttle)]) as tool:
+                      self.throttle_option, str(self.case.throttle)]) as tool:
             while timeline.open:
                 assert not tool.poll(), LOG.read_text()[-2000:]
                 time.sleep(0.25)
@@ -215,7 +245,7 @@ class Drain:
         return timeline
 
     def by_kafops(self):
-        timeline = Timeline(self.items)
+        timeline = self.timeline_class(self.items)
         with running(self.kafops("reassign", "--operate", "--execute", "--reassignment-json-file", PLAN,
                                  "--expect-partitions", len(self.items))) as run:
             asking = None
@@ -295,6 +325,27 @@ class Drain:
         self.require(ratio <= self.case.known_limit, "the drain is too slow")
 
 
+class LogDirDrain(Drain):
+    timeline_class = LogDirTimeline
+    throttle_option = "--replica-alter-log-dirs-throttle"
+
+    def goal(self):
+        return "--drain-dir", f"{DRAINED}:{log_dir(DRAINED, 1)}"
+
+    def entry_for_tool(self, part):
+        return self.entry_in_dir(part, 2)
+
+    def entry_for_undo(self, item):
+        return self.entry_in_dir(item, 1)
+
+    def entry_in_dir(self, part, number):
+        dirs = [log_dir(broker, number) if broker == DRAINED else "any" for broker in part["replicas"]]
+        return entry(part["topic"], part["replicas"], part["partition"], log_dirs=dirs)
+
+    def least_seconds(self):
+        return sum(item["bytes_to_copy"] for item in self.items) / self.case.throttle
+
+
 def start_cluster(case):
     options = [word for setting in SETTINGS for word in ("--set", f"*:{setting}")]
     if case.kafka >= "4":
@@ -306,7 +357,7 @@ def passes(name, rounds):
     case = CASES[name]
     print(f"drain {name}: Kafka {case.kafka}, {case.throttle // MB} MB/s", flush=True)
     with start_cluster(case) as cluster:
-        drain = Drain(cluster, case)
+        drain = LogDirDrain(cluster, case) if case.is_log_dir else Drain(cluster, case)
         try:
             drain.create_topics()
             if case.is_timed:
