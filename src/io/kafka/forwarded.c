@@ -11,13 +11,13 @@ struct forwarded {
 	int32_t broker;     /* of the last connection, as the schedule names it */
 	int n_retries;      /* of the open calls */
 	size_t n_failures;  /* each one moves on to the next broker */
+	bool is_reused;     /* the connection has had an earlier answer */
 	struct call_queue due, sent;
 
 	/* While a call is open in ZooKeeper mode. */
 	uint64_t digest; /* of the partitions in Metadata, or the progress that ZooKeeper shows */
 	mono_ms still_since;
-	int n_still;    /* answers with that digest; 0: none has come since the call */
-	bool is_reused; /* the connection has had an earlier answer */
+	int n_still; /* answers with that digest; 0: none has come since the call */
 };
 
 struct forwarded *forwarded_new(struct kclient *kc)
@@ -171,7 +171,7 @@ static bool is_broker_stalled(const struct forwarded *fw)
 
 	if (!link || link->is_silent || link->state == LINK_FAILED)
 		return true;
-	return kasks_unanswered_for(link) > deadline(fw) / 2;
+	return kasks_unanswered_for(link) > mono_since(fw->kc->now, fw->sent.v[0].sent) / 2;
 }
 
 /* A KRaft broker that stops or hangs proves nothing about the controllers. */
@@ -381,10 +381,22 @@ static void leave_bootstrap(struct forwarded *fw)
 	connect_broker(fw, next);
 }
 
+/* Only a broker that gets other polls can show whose fault a missing answer is. */
+static void close_idle_bootstrap(struct forwarded *fw)
+{
+	if (!fw->conn || fw->broker >= 0 || fw->sent.n > 0 || !fw->kc->is_kraft || fw->kc->opt.once)
+		return;
+	const struct klink *next = choose_link(fw);
+
+	if (fw->is_reused && next && next->id >= 0)
+		kconn_free(&fw->conn);
+}
+
 void forwarded_turn(struct forwarded *fw)
 {
 	struct err err = { 0 };
 
+	close_idle_bootstrap(fw);
 	leave_bootstrap(fw);
 	if (!fw->conn && fw->due.n > 0)
 		connect_broker(fw, choose_next_link(fw));
