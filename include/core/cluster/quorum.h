@@ -72,6 +72,7 @@ struct kraft_facts {
 	dur_ms round_trip;       /* of that request */
 	mono_ms unchanged_until; /* the offset shows that the last Metadata held until then */
 	bool has_advanced;       /* `newest` has risen at least once */
+	bool is_shared;          /* two brokers have stood still since then */
 	enum standstill standstill;
 	struct fact fenced_fact; /* of broker.registration; absent before Kafka 4.0 */
 	char *fenced_why;

@@ -22,16 +22,25 @@ static bool quorum_is_current(const struct kraft_facts *kraft, mono_ms now)
 		mono_since(fact->seen, kraft->advanced) - fact->round_trip >= STANDSTILL_CHECK_MS;
 }
 
-/* A controller can be set to write no ticks. Then only the quorum shows that nothing is missing. */
-static enum standstill explain_standstill(const struct kraft_facts *kraft, mono_ms now)
+/* One broker may lag, while the one that forwards the query of the quorum is paused. */
+static bool suspects_controllers(const struct cluster *cl)
 {
+	bool has_witnesses = cl->kraft.is_shared || cluster_brokers_up(cl) < 2;
+
+	return has_witnesses && cl->kraft.round_trip < SLOW_ANSWER_MS;
+}
+
+/* A controller can be set to write no ticks. Then only the quorum shows that nothing is missing. */
+static enum standstill explain_standstill(const struct cluster *cl, mono_ms now)
+{
+	const struct kraft_facts *kraft = &cl->kraft;
 	const struct fact *fact = &kraft->quorum_fact;
 	const struct quorum *quorum = &kraft->quorum;
 
 	if (fact->know == KNOW_UNREADABLE)
 		return STANDSTILL_UNEXPLAINED;
 	if (!quorum_is_current(kraft, now))
-		return kraft->round_trip >= SLOW_ANSWER_MS ? STANDSTILL_SLOW : STANDSTILL_QUORUM;
+		return suspects_controllers(cl) ? STANDSTILL_QUORUM : STANDSTILL_SLOW;
 	/* The high watermark is the offset after the last committed record. */
 	if (kraft->applied < quorum->high_watermark - 1 || kraft->applied < kraft->newest)
 		return STANDSTILL_BROKER;
@@ -46,8 +55,9 @@ static bool stays_behind(const struct kraft_facts *kraft)
 		(kraft->lags || mono_since(kraft->asked, kraft->quorum_fact.seen) >= STANDSTILL_MS);
 }
 
-static enum standstill standstill_of(const struct kraft_facts *kraft, mono_ms now)
+static enum standstill standstill_of(const struct cluster *cl, mono_ms now)
 {
+	const struct kraft_facts *kraft = &cl->kraft;
 	enum know know = kraft->quorum_fact.know;
 	/* A late answer shows no standstill. Only an answer with the same offset does. */
 	dur_ms stood = kraft->advanced.ms ? mono_since(kraft->asked, kraft->advanced) : 0;
@@ -65,12 +75,12 @@ static enum standstill standstill_of(const struct kraft_facts *kraft, mono_ms no
 		return STANDSTILL_BROKER;
 	if (stood < (know == KNOW_UNREADABLE ? FIRST_TICK_MS : STANDSTILL_MS))
 		return STANDSTILL_NONE;
-	return explain_standstill(kraft, now);
+	return explain_standstill(cl, now);
 }
 
 static void judge(struct model *md, mono_ms now)
 {
-	enum standstill standstill = standstill_of(&md->cl.kraft, now);
+	enum standstill standstill = standstill_of(&md->cl, now);
 
 	if (standstill != md->cl.kraft.standstill)
 		md->bits |= CHG_CONN | CHG_CLUSTER;
@@ -93,6 +103,9 @@ void model_applied(struct model *md, struct event *ev)
 		judge(md, ev->seen);
 		return;
 	}
+	if (ev->id != kraft->broker &&
+		mono_since(kraft->asked, kraft->advanced) >= STANDSTILL_CHECK_MS)
+		kraft->is_shared = true;
 	kraft->broker = ev->id;
 	kraft->applied = ev->u.number;
 	kraft->asked.ms = ev->seen.ms - ev->round_trip;
@@ -102,6 +115,7 @@ void model_applied(struct model *md, struct event *ev)
 		kraft->has_advanced = kraft->advanced.ms != 0;
 		kraft->newest = kraft->applied;
 		kraft->advanced = ev->seen;
+		kraft->is_shared = false;
 	}
 	judge(md, ev->seen);
 	if (kraft->standstill == STANDSTILL_NONE)

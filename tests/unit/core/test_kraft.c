@@ -158,6 +158,28 @@ static void a_first_connection_in_progress_leaves_the_view_live(void **unused)
 	fixture_free(&fx);
 }
 
+/* The quorum's answer can be late because its forwarding broker is paused. */
+static void one_broker_that_stands_still_does_not_blame_the_controllers(void **unused)
+{
+	struct fixture *fx = fixture_new();
+	struct model *plain = model;
+
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx, "lives 1 2\nmetadata 1 all controller=1\nasked");
+	model = fx->md;
+	applied(fx->at, 100);
+	applied(fx->at + 500, 101);
+	assert_int_equal(applied(fx->at + 2500, 101), STANDSTILL_SLOW);
+
+	struct event *second = event_at(EV_APPLIED, NULL, fx->at + 2600);
+
+	second->id = 2;
+	second->u.number = 101;
+	assert_int_equal(apply(second), STANDSTILL_QUORUM);
+	model = plain;
+	fixture_free(&fx);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, start, stop)
 
 UNIT_MAIN()
@@ -172,6 +194,7 @@ UNIT_MAIN()
 		TEST(a_late_offset_is_no_standstill_and_no_lag),
 		TEST(a_lost_majority_shows_also_while_the_offset_is_late),
 		TEST(on_a_slow_link_a_standstill_waits_for_its_explanation),
+		TEST(one_broker_that_stands_still_does_not_blame_the_controllers),
 		TEST(a_first_connection_in_progress_leaves_the_view_live),
 	};
 
