@@ -70,7 +70,7 @@ command=$(shown_command)
 run_shown "${command/--execute/--json}"
 is 'a pattern over several lines selects the same topics' "$(grep -v '^kafops: ' "$scratch/answer.log" | jq '.items | length')" 9
 answer 9 && answer script
-ok 'topics are deleted by a pattern' wait_text '9 topics are deleted'
+ok 'topics are deleted by a pattern' wait_text '9 topics deleted or moved'
 
 state kraft movable groups growth-ignored
 keys 2 && choose filter && answer t0 && choose 'add part' && answer 2

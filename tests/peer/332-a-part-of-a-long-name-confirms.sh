@@ -23,7 +23,7 @@ ok '... and the question has them' screen_has 'Type v1-3-changelog to delete it'
 answer v2-3-changelog
 ok "the part of another topic doesn't confirm" screen_has "isn't v1-3-changelog"
 keys C-u && answer v1-3-changelog
-ok 'its own part does' wait_text -E 'is (queued|deleted)|1 topic queued'
+ok 'its own part does' wait_text -E '3-changelog +done '
 ask v2.*7 && answer "$(store v2 7)"
 poll has_requests delete 2
 is '... and so does the whole name' "$(alone topics --json | jq -r '.items[].topic' | grep ^pay | xargs)" "$(store v1 7) $(store v2 3)"
