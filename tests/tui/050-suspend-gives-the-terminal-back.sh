@@ -47,8 +47,9 @@ kill -STOP "$(job)"
 ok "kill -STOP: the shell says so" wait_text "Stopped"
 tmx resize-window -x 80 -y 24
 send "stty sane; clear; fg" Enter
+# A console that was stopped within a frame finishes that frame, before it handles SIGCONT and draws again.
 poll console_fits 80x24
-ok "fg after it: the whole screen at the new size" golden topics-unwell-80x24
+ok "fg after it: the whole screen at the new size" poll golden topics-unwell-80x24
 keys Down
 ok "keys work without Enter then, too" wait_cursor __consumer_offsets
 kill -STOP "$(job)"
