@@ -191,12 +191,9 @@ class Drain:
     def goal(self):
         return "--drain", DRAINED
 
-    def entry_for_tool(self, part):
-        """The tool gets no log dirs, because it would move each new replica a second time."""
+    def plan_entry(self, part, _dir_number):
+        """Names no log dirs, because Kafka's tool would move each new replica a second time."""
         return entry(part["topic"], part["replicas"], part["partition"])
-
-    def entry_for_undo(self, item):
-        return entry(item["topic"], item["replicas"], item["partition"])
 
     def plan(self):
         has_writes = any(topics.writes for topics in self.case.topics)
@@ -217,7 +214,7 @@ class Drain:
     def undo(self):
         """Also waits until the brokers' quotas have forgotten the drain."""
         forgotten = time.monotonic() + BURST_SECONDS + 1
-        UNDO.write_text(plan_text(*map(self.entry_for_undo, self.items)))
+        UNDO.write_text(plan_text(*(self.plan_entry(item, 1) for item in self.items)))
         command = self.kafops("reassign", "--operate", "--execute", "--reuse-old-copies",
                               "--reassignment-json-file", UNDO, "--expect-partitions", len(self.items))
         undone = subprocess.run(command, capture_output=True, text=True)
@@ -231,7 +228,7 @@ class Drain:
     def by_tool(self):
         """The tool's --verify, which removes the throttles, isn't timed."""
         planned = json.loads(PLAN.read_text())["partitions"]
-        PLAN.write_text(plan_text(*map(self.entry_for_tool, planned)))
+        PLAN.write_text(plan_text(*(self.plan_entry(part, 2) for part in planned)))
         timeline = self.timeline_class(self.items)
         with running([SANDBOX, "kafka", "reassign-partitions", "--bootstrap-server", self.cluster.servers,
                       "--execute", "--reassignment-json-file", PLAN,
@@ -332,14 +329,8 @@ class LogDirDrain(Drain):
     def goal(self):
         return "--drain-dir", f"{DRAINED}:{log_dir(DRAINED, 1)}"
 
-    def entry_for_tool(self, part):
-        return self.entry_in_dir(part, 2)
-
-    def entry_for_undo(self, item):
-        return self.entry_in_dir(item, 1)
-
-    def entry_in_dir(self, part, number):
-        dirs = [log_dir(broker, number) if broker == DRAINED else "any" for broker in part["replicas"]]
+    def plan_entry(self, part, dir_number):
+        dirs = [log_dir(DRAINED, dir_number) if broker == DRAINED else "any" for broker in part["replicas"]]
         return entry(part["topic"], part["replicas"], part["partition"], log_dirs=dirs)
 
     def least_seconds(self):
