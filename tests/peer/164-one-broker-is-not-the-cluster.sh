@@ -29,7 +29,14 @@ first 1
 inject '{request: "metadata", broker: 1, executed: true, times: 1, then: {brokers: {"2": {up: true}}}}'
 is "a broker that returns during the reading isn't called unregistered" "$(cause | grep registered)" ''
 no_faults
-given '{brokers: {"2": {frozen: true}, "3": {up: false}}}'
+given '{brokers: {"2": {up: false}}}'
+cause | diag
+given '{brokers: {"1": {frozen: true}}}'
+given '{brokers: {"2": {up: true}}}'
+inject '{request: "metadata", broker: 3, delay: 0.5}'
+is '... nor one that only a late answer lists' "$(cause)" 'Broker 2 is down'
+no_faults
+given '{brokers: {"1": {frozen: false}, "2": {frozen: true}, "3": {up: false}}}'
 is 'a dead broker in a frozen cache changes no exit status' "$(in_each_order answer_of '.items | length' topics)" '0 1'
 given '{brokers: {"2": {frozen: false}, "3": {up: true}}}'
 

@@ -48,7 +48,7 @@ struct polled_broker {
 	struct known_offset handshake;
 	bool is_unlisted;       /* a bootstrap server that may be a broker which Metadata lacks */
 	mono_ms runs_since;     /* its first answer as such a broker; {0}: none */
-	bool stays_unlisted;    /* also in Metadata that was requested after that answer */
+	bool stays_unlisted;    /* after that answer, the source and its peers were queried again */
 	mono_ms compared;       /* when its last answer as a peer was requested */
 	mono_ms differs_since;  /* from the source; {0}: it doesn't */
 	struct cache_view view; /* of the answer that differs */

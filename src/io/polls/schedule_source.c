@@ -177,14 +177,24 @@ static void repeat_in_first_round(struct slot *slot)
 	slot->timer.due = (mono_ms){ 0 };
 }
 
-static void query_peers_again(struct schedule *sched)
+/* True: both have answered a request from that time on. An older request is repeated. */
+static bool await_peers_since(struct schedule *sched, mono_ms since)
 {
-	for (int i = 0; i < 2; i++) {
+	bool have_answered = true;
+
+	for (int i = 0; i < 2 && !sched->kraft.is_on; i++) {
 		struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
 
-		if (peer)
-			repeat_in_first_round(&peer->slots[POLL_PEER_METADATA]);
+		if (!peer)
+			continue;
+		struct slot *slot = &peer->slots[POLL_PEER_METADATA];
+		bool is_old = slot->timer.sent.ms < since.ms;
+
+		if (is_old && !slot->is_open)
+			repeat_in_first_round(slot);
+		have_answered &= !is_old && !slot->is_open;
 	}
+	return have_answered;
 }
 
 static bool peer_lists_more_brokers(const struct schedule *sched)
@@ -212,7 +222,6 @@ bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 		br->runs_since = sched->source.disputed = now;
 		if (sched->once)
 			repeat_in_first_round(sched->metadata);
-		query_peers_again(sched);
 	}
 	return br->stays_unlisted && !peer_lists_more_brokers(sched);
 }
@@ -243,13 +252,18 @@ void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted)
 		br->runs_since.ms = 0;
 		br->stays_unlisted = false;
 	}
-	if (!br->runs_since.ms || br->stays_unlisted)
+	if (br->runs_since.ms > sched->metadata->timer.sent.ms && sched->once)
+		repeat_in_first_round(sched->metadata);
+}
+
+/* The broker may have registered a moment ago, and the source's cache may lag. */
+static void confirm_unlisted(struct schedule *sched, struct polled_broker *br)
+{
+	if (!br->runs_since.ms || br->stays_unlisted || !await_peers_since(sched, br->runs_since))
 		return;
-	br->stays_unlisted = sched->metadata->timer.sent.ms >= br->runs_since.ms;
+	br->stays_unlisted = sched->source.asked.ms >= br->runs_since.ms;
 	if (br->stays_unlisted)
 		await_unlisted(sched, br);
-	else if (sched->once)
-		repeat_in_first_round(sched->metadata);
 }
 
 /* ---- moves that end during the first round ---- */
@@ -605,6 +619,8 @@ void source_update(struct schedule *sched, mono_ms now)
 	if (!source->since.ms)
 		return;
 	choose_peers(sched);
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		confirm_unlisted(sched, sched->brokers[i]);
 	if (!can_answer(target_find(sched, source->next)))
 		source->next = BROKER_NONE;
 	bool is_switching = source->next != BROKER_NONE && sched->metadata->is_open;
