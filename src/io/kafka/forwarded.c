@@ -311,14 +311,17 @@ static bool may_send(const struct forwarded *fw)
 		schedule_quota_delay(fw->kc->polls, fw->broker, fw->kc->now) == 0;
 }
 
-/* A bootstrap server that hasn't answered by then may have lost the controllers. {0}: none. */
+/* A KRaft broker that hasn't answered by then may have lost the controllers. {0}: none. */
 static mono_ms leaves_at(const struct forwarded *fw)
 {
 	const struct klink *used = klink_find(fw->kc, fw->broker);
 
-	if (!used || used->id >= 0 || fw->sent.n == 0)
+	if (!used || !fw->kc->is_kraft || fw->sent.n == 0)
 		return (mono_ms){ 0 };
-	return (mono_ms){ fw->sent.v[0].sent.ms + STANDSTILL_CHECK_MS + 2 * used->latency };
+	dur_ms wait = STANDSTILL_CHECK_MS + 2 * used->latency;
+	dur_ms before_deadline = FORWARDED_DEADLINE_MS - QUORUM_TICK_MS;
+
+	return (mono_ms){ fw->sent.v[0].sent.ms + dur_sooner(wait, before_deadline) };
 }
 
 /* NULL: none. A slow broker would answer even later, and may lose the controllers meanwhile. */
@@ -344,7 +347,7 @@ static const struct klink *newer_link(const struct forwarded *fw, const struct k
 		const struct klink *link = fw->kc->links[i];
 		bool is_same = link->port == used->port && str_same(link->host, used->host);
 
-		if (link->id < 0 || link->state != LINK_UP || is_same)
+		if (link->id < 0 || link->state != LINK_UP || link->is_silent || is_same)
 			continue;
 		if (kconn_applied_offset(link->conn) > most) {
 			most = kconn_applied_offset(link->conn);
@@ -360,21 +363,20 @@ static const struct klink *better_link(const struct forwarded *fw)
 	const struct kclient *kc = fw->kc;
 	const struct klink *used = klink_find(kc, fw->broker);
 
-	if (used && used->latency >= LINK_FAST_MS && fast_link(kc))
+	/* The first requests go out before kafops knows another broker. */
+	if (used && used->id < 0 && used->latency >= LINK_FAST_MS && fast_link(kc))
 		return fast_link(kc);
 	if (leaves_at(fw).ms && kc->now.ms >= leaves_at(fw).ms)
 		return newer_link(fw, used);
 	return NULL;
 }
 
-/* The first requests go out before kafops knows another broker. They are reads, and can repeat. */
-static void leave_bootstrap(struct forwarded *fw)
+/* The requests are reads, and can repeat. */
+static void move_to_better_link(struct forwarded *fw)
 {
-	if (!fw->conn || fw->broker >= 0)
-		return;
-	const struct klink *next = better_link(fw);
+	const struct klink *next = fw->conn ? better_link(fw) : NULL;
 
-	if (!next || next->id < 0)
+	if (!next)
 		return;
 	kconn_free(&fw->conn);
 	send_again(fw);
@@ -397,7 +399,7 @@ void forwarded_turn(struct forwarded *fw)
 	struct err err = { 0 };
 
 	close_idle_bootstrap(fw);
-	leave_bootstrap(fw);
+	move_to_better_link(fw);
 	if (!fw->conn && fw->due.n > 0)
 		connect_broker(fw, choose_next_link(fw));
 	if (!fw->conn)

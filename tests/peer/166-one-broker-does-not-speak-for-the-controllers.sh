@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# A console forwards its requests for the controllers through its first connection.
+# kafops first forwards its requests for the controllers through a bootstrap server.
 
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -19,4 +19,11 @@ forget_requests
 poll has_requests quorum 3
 ok "a paused bootstrap server isn't taken for silent controllers" \
     eval '! grep "from the controllers" "$scratch/console.log"'
+terminals_stop
+no_faults
+
+given '{brokers: {"1": {cut_off: true}}}'
+inject '{request: "metadata", broker: 1, delay: 2.3}'
+alone status --timeout 30 >"$scratch/answer.log" 2>&1
+ok '... nor is a slow one that has lost them' warns 'Controller +101'
 done_testing
