@@ -14,6 +14,14 @@ brokers_up 3
 is 'parallel commands on a healthy cluster all get their configs' "$(commands 10)" '10 0'
 is '... and leave the note empty' "$(cat "$note")" ''
 
+inject '{delay: 1}'
+console_start --bootstrap-server "$address"
+poll test -s "$note"
+keys C-c
+console_status | diag
+is '... also if a slow broker answers after the end of a console' "$(cat "$note")" ''
+no_faults
+
 echo "kafops-unanswered 1
 1 $(($(now_ms) - 60000)) 0 0
 end" >"$note"

@@ -421,10 +421,21 @@ void guarded_watch(const struct guarded *guard)
 	kclient_watch(kc, guard->conn, NULL);
 }
 
+/* Two requests that stay in the note would make a slow cluster stale for a minute. */
+static dur_ms exit_wait(const struct kclient *kc)
+{
+	enum { SPARE_MS = 100 };
+	dur_ms slowest = 0;
+
+	for (size_t i = 0; i < kc->n_links; i++)
+		slowest = dur_longer(slowest, kc->links[i]->latency);
+	return dur_sooner(EXIT_WAIT_MS + slowest, KCLIENT_FREE_WAIT_MS - SPARE_MS);
+}
+
 void guarded_free(struct guarded **pp)
 {
 	struct guarded *guard = *pp;
-	mono_ms end = { clock_mono().ms + EXIT_WAIT_MS };
+	mono_ms end = { clock_mono().ms + exit_wait(guard->kc) };
 
 	while ((guard->step == GUARDED_SENT || guard->must_clear) && clock_mono().ms < end.ms) {
 		struct pollfd fds[NET_FDS_MAX];
