@@ -67,12 +67,12 @@ struct kraft_facts {
 	mono_ms committed_seen;
 	int32_t broker;          /* the broker that gives Metadata */
 	int64_t applied, newest; /* its applied offset, and the highest of any broker so far */
-	mono_ms advanced;        /* when `newest` was first seen; {0}: no offset is known */
+	mono_ms advanced;        /* when the offset last rose; {0}: no offset is known */
 	mono_ms asked;           /* when `applied` was requested */
 	dur_ms round_trip;       /* of that request */
 	mono_ms unchanged_until; /* the offset shows that the last Metadata held until then */
 	bool has_advanced;       /* `newest` has risen at least once */
-	bool is_shared;          /* two brokers have stood still since then */
+	bool is_shared;          /* two brokers stand still at the same offset */
 	enum standstill standstill;
 	struct fact fenced_fact; /* of broker.registration; absent before Kafka 4.0 */
 	char *fenced_why;

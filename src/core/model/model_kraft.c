@@ -103,9 +103,11 @@ void model_applied(struct model *md, struct event *ev)
 		judge(md, ev->seen);
 		return;
 	}
-	if (ev->id != kraft->broker &&
-		mono_since(kraft->asked, kraft->advanced) >= STANDSTILL_CHECK_MS)
-		kraft->is_shared = true;
+	bool has_left_standstill = ev->id != kraft->broker && kraft->advanced.ms &&
+		mono_since(kraft->asked, kraft->advanced) >= STANDSTILL_CHECK_MS;
+
+	if (has_left_standstill)
+		kraft->is_shared |= ev->u.number == kraft->applied;
 	kraft->broker = ev->id;
 	kraft->applied = ev->u.number;
 	kraft->asked.ms = ev->seen.ms - ev->round_trip;
@@ -114,8 +116,10 @@ void model_applied(struct model *md, struct event *ev)
 	if (!kraft->advanced.ms || kraft->applied > kraft->newest) {
 		kraft->has_advanced = kraft->advanced.ms != 0;
 		kraft->newest = kraft->applied;
-		kraft->advanced = ev->seen;
 		kraft->is_shared = false;
+		/* This broker may stand still too, only since a later record. */
+		if (!has_left_standstill)
+			kraft->advanced = ev->seen;
 	}
 	judge(md, ev->seen);
 	if (kraft->standstill == STANDSTILL_NONE)

@@ -180,6 +180,21 @@ static void one_broker_that_stands_still_does_not_blame_the_controllers(void **u
 	fixture_free(&fx);
 }
 
+static void a_higher_offset_of_another_broker_ends_no_standstill(void **unused)
+{
+	struct event *second = event_at(EV_APPLIED, NULL, 5000);
+
+	applied(3000, 101);
+	second->id = 2;
+	second->u.number = 103;
+	assert_int_not_equal(apply(second), STANDSTILL_NONE);
+
+	second = event_at(EV_APPLIED, NULL, 5400);
+	second->id = 2;
+	second->u.number = 104;
+	assert_int_equal(apply(second), STANDSTILL_NONE);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, start, stop)
 
 UNIT_MAIN()
@@ -195,6 +210,7 @@ UNIT_MAIN()
 		TEST(a_lost_majority_shows_also_while_the_offset_is_late),
 		TEST(on_a_slow_link_a_standstill_waits_for_its_explanation),
 		TEST(one_broker_that_stands_still_does_not_blame_the_controllers),
+		TEST(a_higher_offset_of_another_broker_ends_no_standstill),
 		TEST(a_first_connection_in_progress_leaves_the_view_live),
 	};
 
