@@ -25,9 +25,9 @@ static bool quorum_is_current(const struct kraft_facts *kraft, mono_ms now)
 /* One broker may lag, while the one that forwards the query of the quorum is paused. */
 static bool suspects_controllers(const struct cluster *cl)
 {
-	bool has_witnesses = cl->kraft.is_shared || cluster_brokers_up(cl) < 2;
+	bool is_confirmed = cl->kraft.is_shared || cluster_brokers_up(cl) < 2;
 
-	return has_witnesses && cl->kraft.round_trip < SLOW_ANSWER_MS;
+	return is_confirmed && cl->kraft.round_trip < SLOW_ANSWER_MS;
 }
 
 /* A controller can be set to write no ticks. Then only the quorum shows that nothing is missing. */
