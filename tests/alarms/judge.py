@@ -52,7 +52,7 @@ def dropped_followers(begin, end):
 
 def present(sample):
     """Without the lines about earlier episodes."""
-    return re.sub(r"(?m)^.*(\d\d:\d\d:\d\d {2,}| from \d\d:\d\d| at \d\d:\d\d).*", "", sample.text)
+    return re.sub(r"(?m)^.*(\d\d:\d\d:\d\d {2,}| (from|at|until) \d\d:\d\d).*", "", sample.text)
 
 
 def compared_delays(episode):
