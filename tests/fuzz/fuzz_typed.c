@@ -38,16 +38,21 @@ static void check_size(const char *text)
 	assert(bytes >= 0 && is_read && again == bytes);
 }
 
+/* An accepted moment must read the same in RFC 3339, where a year has four digits. */
 static void check_times(const char *text)
 {
 	const wall_ms now = { .ms = 1700000000000 };
+	const int64_t year_10000_ms = 253402300800000;
 	dur_ms duration;
 	wall_ms moment;
+	wall_ms again;
 
 	if (units_parse_dur(text, &duration))
 		assert(duration >= 0);
-	if (units_parse_moment(text, now, &moment))
-		assert(text[0] != '\0');
+	if (!units_parse_moment(text, now, &moment) || moment.ms < 0 || moment.ms >= year_10000_ms)
+		return;
+	assert(units_parse_moment(UNITS_RFC3339(moment), now, &again));
+	assert(again.ms == moment.ms);
 }
 
 /* An accepted list must read the same with plain commas. */
