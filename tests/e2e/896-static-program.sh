@@ -58,5 +58,5 @@ is "without a trust store, kafops and librdkafka use the host's CA file" "$(reco
 
 log_in sasl-ssl-scram-wrong-password
 ok 'a wrong password fails' exits_with 5 topics
-ok '... and the message has the reason' grep -q 'refused the login' "$scratch/batch.log"
+ok '... and the message has the reason' batch_said 'refused the login'
 done_testing

@@ -25,18 +25,6 @@ else
     kerberos=$(ldd "$KAFOPS" | grep -o '/[^ ]*/libgssapi_krb5\.so\.2')
 fi
 
-# put_libraries FILE: copies the libraries that FILE needs to /lib64 of the root.
-put_libraries()
-{
-    local library
-    mkdir -p "$root/lib64"
-    ldd "$1" | grep -o '/[^ ]*' | while read -r library; do
-        [[ -z $glibc || ! -e $glibc/${library##*/} ]] || library=$glibc/${library##*/}
-        install -D "$library" "$root/lib64/${library##*/}"
-        [[ $library != */ld-linux* || -n $glibc ]] || install -D "$library" "$root/$library"
-    done
-}
-
 # log_in OPTIONS: writes the settings for TLS and Krb5LoginModule.
 log_in()
 {
@@ -46,17 +34,16 @@ log_in()
         "sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required $1;" | put /settings
 }
 
-in_root=(env LD_LIBRARY_PATH=/lib64 KRB5_CONFIG=/etc/krb5.conf KRB5CCNAME=FILE:/tickets "${bare[@]}")
+in_root=(env KRB5_CONFIG=/etc/krb5.conf KRB5CCNAME=FILE:/tickets "${bare[@]}")
 batch() { isolated timeout 180 "${in_root[@]}" /kafops "$@" --command-config /settings </dev/null; }
 version_has() { "${in_root[@]}" /kafops --version | grep -q "$1"; }
-message_has() { grep -q "$1" "$scratch/batch.log"; }
 
 kraft_up 4.4.0 2 --tls --sasl
 printf '%s\n' 'orders 30 2' 'old 1 2' | must sandbox make
 must sandbox sync
 must sandbox fill orders 5000
 install "$program" "$root/kafops"
-put_libraries "$program"
+put_libraries "$program" "$glibc"
 put_hosts localhost # the brokers advertise this name
 put /ca.pem <"$KAFOPS_CLIENTS/../certs/ca.pem"
 put /etc/krb5.conf <"$KAFOPS_KRB5_CONFIG"
@@ -66,10 +53,10 @@ put /admin.keytab <"$KAFOPS_CLIENTS/admin.keytab"
 log_in 'useKeyTab=true keyTab="/admin.keytab" principal="admin@SANDBOX.EXAMPLE"'
 ok 'without the library, the program starts and says that it has no Kerberos' version_has 'no Kerberos .* on this host'
 ok '... a login fails' exits_with 5 topics
-ok '... and the message names the package' message_has 'needs libgssapi_krb5.so.2, .*krb5-libs'
+ok '... and the message names the package' batch_said 'needs libgssapi_krb5.so.2, .*krb5-libs'
 
 install "$kerberos" "$root/lib64"
-put_libraries "$kerberos"
+put_libraries "$kerberos" "$glibc"
 ok 'with the library, --version names it' version_has 'MIT Kerberos of this host'
 ok 'with a keytab, the partitions are those of kafka-topics' partitions_agree
 ok '... and a topic is deleted' exits_with 0 delete --topic old --operate --execute \
@@ -78,7 +65,7 @@ ok '... and kafka-topics agrees' poll prints orders sandbox kafka topics --list
 
 log_in useTicketCache=true
 ok 'without a ticket, a login fails' exits_with 5 topics
-ok '... and the message says what to do' message_has 'no Kerberos ticket: .*run kinit'
+ok '... and the message says what to do' batch_said 'no Kerberos ticket: .*run kinit'
 put /tickets <"$KAFOPS_CLIENTS/admin.ccache"
 is 'with a ticket, librdkafka gets a record' "$(items .value_bytes peek --topic orders --partition 0 --offset 0)" 1000
 terminal_run "${in_root[@]}" /kafops --command-config /settings
@@ -89,5 +76,5 @@ ok '... and q ends it' ended_with 0
 must sandbox stop-kdc
 log_in 'useKeyTab=true keyTab="/admin.keytab" principal="admin@SANDBOX.EXAMPLE"'
 ok 'without a KDC, a login fails' exits_with 5 topics
-ok '... and the message names krb5.conf' message_has 'krb5.conf names the KDCs'
+ok '... and the message names krb5.conf' batch_said 'krb5.conf names the KDCs'
 done_testing

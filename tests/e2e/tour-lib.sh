@@ -59,6 +59,9 @@ exits_with()
     [ "$status" = "$1" ] || { diag "exit status $status"; diag <"$scratch/batch.log"; return 1; }
 }
 
+# batch_said PATTERN: searches the messages of the last exits_with.
+batch_said() { grep -q "$1" "$scratch/batch.log"; }
+
 # enter TEXT: replaces the text of a prompt and accepts it. TEXT may also open the prompt with ":".
 enter()
 {

@@ -12,17 +12,12 @@
 program=${top_builddir:-.}/kafops-portable
 [ -x "$program" ] || bail_out "$program is missing: make portable"
 
-# libraries: prints the paths of all libraries that the program loads.
-libraries() { ldd "$program" | grep -o '/[^ ]*'; }
-
 install "$program" "$root/kafops"
 put /trace <"$top_srcdir/tests/tui/traces/steady.trace"
-libraries | while read -r library; do
-    mkdir -p "$root/${library%/*}" && cp -L "$library" "$root/$library"
-done
+put_libraries "$program"
 "${bare[@]}" /kafops --version >"$scratch/version" 2>&1
 
-is 'it needs no library but those of glibc' "$(libraries | grep -vE '/(ld-linux[^/]*|lib(c|m|dl|pthread|resolv|rt))\.so\.[0-9]+$')" ''
+is 'it needs no library but those of glibc' "$(libraries_of "$program" | grep -vE '/(ld-linux[^/]*|lib(c|m|dl|pthread|resolv|rt))\.so\.[0-9]+$')" ''
 is 'it starts where nothing else is installed' "$(head -n 1 "$scratch/version")" "$("$KAFOPS" --version | head -n 1)"
 ok '--version says that this host has no Kerberos' grep -q 'no Kerberos .* on this host' "$scratch/version"
 ok '... and that this host has no libcurl' grep -q 'no libcurl on this host' "$scratch/version"

@@ -9,7 +9,7 @@ mkdir -m 777 "$root"
 
 # "${bare[@]}" COMMAND...: runs COMMAND in that root, as a user without a passwd entry.
 # Root needs no mount and no namespace for this, so it works in a container.
-bare=(env HOME=/ XDG_STATE_HOME=/state KAFOPS_LOG_FILE=)
+bare=(env HOME=/ XDG_STATE_HOME=/state KAFOPS_LOG_FILE= LD_LIBRARY_PATH=/lib64)
 chroot=$(PATH=$PATH:/usr/sbin command -v chroot)
 if [ "$(id -u)" = 0 ]; then
     bare_uid=54321
@@ -26,6 +26,21 @@ put()
     mkdir -p "$root/${1%/*}"
     (umask 077 && cat >"$root/$1")
     [ "$(id -u)" != 0 ] || chown "$bare_uid" "$root/$1"
+}
+
+# libraries_of FILE: prints the paths of all libraries that FILE loads.
+libraries_of() { ldd "$1" | grep -o '/[^ ]*'; }
+
+# put_libraries FILE [GLIBC]: copies those libraries to /lib64 of the root. The files of the folder
+# GLIBC replace those of this host.
+put_libraries()
+{
+    local library glibc=${2:-}
+    libraries_of "$1" | while read -r library; do
+        [[ -z $glibc || ! -e $glibc/${library##*/} ]] || library=$glibc/${library##*/}
+        install -D "$library" "$root/lib64/${library##*/}"
+        [[ $library != */ld-linux* || -n $glibc ]] || install -D "$library" "$root/$library"
+    done
 }
 
 # put_hosts NAME...: names for 127.0.0.1. Cyrus SASL also looks up the host's own name.
