@@ -17,8 +17,8 @@ poll grep -q 'broker 2: .* connected' "$scratch/console.log"
 inject '{broker: 1, hold: true}'
 forget_requests
 poll has_requests quorum 3
-ok "a paused bootstrap server isn't taken for silent controllers" \
-    eval '! grep "from the controllers" "$scratch/console.log"'
+is "a paused bootstrap server isn't taken for silent controllers" \
+    "$(sed -n '/from the controllers/p' "$scratch/console.log")" ''
 terminals_stop
 no_faults
 
