@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "base/ascii.h"
+#include "base/oddchar.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/configs/configs.h"
@@ -37,6 +38,12 @@ static bool has_unit(const char *value)
 	return digits > 0 && value[digits] != '\0';
 }
 
+/* A number with an invisible blank would count as seconds, and "M" may stand for months. */
+static bool parse_time(const char *value, int64_t *ms)
+{
+	return strpbrk(value, "dhmsDHS") && !strchr(value, 'M') && units_parse_dur(value, ms);
+}
+
 static bool convert_unit(struct config_edit *edit, struct arena *ar, struct err *err)
 {
 	bool is_time = str_ends(edit->key, ".ms");
@@ -44,12 +51,14 @@ static bool convert_unit(struct config_edit *edit, struct arena *ar, struct err 
 
 	if ((!is_time && !str_ends(edit->key, ".bytes")) || !has_unit(edit->value))
 		return true;
-	if (!(is_time ? units_parse_dur(edit->value, &n) : units_parse_bytes(edit->value, &n)) ||
-		(is_time && strchr(edit->value, 'M'))) /* it may stand for months */
-		return err_set(err, ERR_USAGE, "%s needs %s, not \"%s\"",
-			STR_QUOTE(edit->key, QUOTED),
+	if (!(is_time ? parse_time(edit->value, &n) : units_parse_bytes(edit->value, &n))) {
+		const char *shown = config_masked(edit->key, edit->value);
+
+		err_set(err, ERR_USAGE, "%s needs %s, not \"%s\"", STR_QUOTE(edit->key, QUOTED),
 			is_time ? "a time such as 90m, 6h or 7d" : "a size such as 500MB or 10GiB",
-			STR_QUOTE(config_masked(edit->key, edit->value), QUOTED));
+			STR_QUOTE(shown, QUOTED));
+		return oddchar_explain(shown, err);
+	}
 	edit->value = arena_printf(ar, "%lld", (long long)n);
 	return true;
 }
