@@ -528,8 +528,7 @@ bool options_offer(int argc, const char *const *argv, struct err *err)
 		/* A message that is too long is shortened, and the line would no longer work. */
 		if (strlen(reason) + text.len >= ERR_TEXT_MAX)
 			reason = "";
-		err_init(err);
-		err_set(err, ERR_USAGE, "%s%s", reason, text.s);
+		options_set_offer(arena_printf(ln.ar, "%s%s", reason, text.s), err);
 	}
 	strbuf_fini(&ln.topics);
 	mem_free(&ln.words);

@@ -34,6 +34,9 @@ void options_correct(int argc, const char *const *argv, struct pasted_line *line
 /* Refuses a change that needed a correction, and shows the corrected line. Returns false. */
 bool options_offer_corrected(const struct pasted_line *line, struct err *err);
 
+/* Replaces the error with a text that ends in a line to run, unless that line would be cut. */
+bool options_set_offer(const char *text, struct err *err);
+
 /* Appends a value of --log-dir-size to opt->plan. */
 bool options_add_dir_size(struct options *opt, const char *value, struct err *err);
 

@@ -209,6 +209,15 @@ void options_correct(int argc, const char *const *argv, struct pasted_line *line
 	}
 }
 
+bool options_set_offer(const char *text, struct err *err)
+{
+	err_init(err);
+	if (strlen(text) < ERR_TEXT_MAX)
+		return err_set(err, ERR_USAGE, "%s", text);
+	return err_set(err, ERR_USAGE,
+		"The line needs a correction, but is too long to show. Repeat it with fewer names");
+}
+
 bool options_offer_corrected(const struct pasted_line *line, struct err *err)
 {
 	int32_t cp;
@@ -225,5 +234,5 @@ bool options_offer_corrected(const struct pasted_line *line, struct err *err)
 		strbuf_putc(&text, ' ');
 		strbuf_put_shell(&text, config_masked(NULL, line->argv[i]));
 	}
-	return err_set(err, ERR_USAGE, "%s", text.s);
+	return options_set_offer(text.s, err);
 }

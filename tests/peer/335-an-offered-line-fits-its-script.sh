@@ -61,6 +61,8 @@ ok '... and runs the plan with them' script "$line --operate --expect-partitions
 offer "${verify[@]}"
 ok '... so that --verify succeeds' script "$line >/dev/null"
 
+offer kafka-topics --delete --topic "$(printf 'topic-%d,' {1..60})tmp.a"
+is 'a line that is too long is not offered in part' "$line" ''
 offer kafka-topics --alter --topic orders --partitions 3
 ok '--alter says that it is a preview' warns 'add --operate --execute'
 offer kafka-topics --delete --if-exists --topic NAME
