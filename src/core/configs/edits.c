@@ -41,7 +41,11 @@ static bool has_unit(const char *value)
 /* A number with an invisible blank would count as seconds, and "M" may stand for months. */
 static bool parse_time(const char *value, int64_t *ms)
 {
-	return strpbrk(value, "dhmsDHS") && !strchr(value, 'M') && units_parse_dur(value, ms);
+	const char *unit = value;
+
+	while (*unit && !ascii_is_letter(*unit))
+		unit++;
+	return *unit && !strchr(unit, 'M') && units_parse_dur(value, ms);
 }
 
 static bool convert_unit(struct config_edit *edit, struct arena *ar, struct err *err)
