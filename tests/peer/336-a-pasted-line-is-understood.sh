@@ -61,7 +61,7 @@ pasted configs --topic orders --add-config=sasl.jaas.config=hunter2 --operate --
 is '... also after =' "$? $(grep -c hunter2 answer.log)" '2 0'
 ok "a no-break space after milliseconds doesn't make them seconds" refuses 'no-break space' \
     configs --topic orders --add-config $'retention.ms=86400000\302\240' "${change[@]}"
-alone configs --topic orders --add-config retention.ms=2w >answer.log 2>&1
+alone configs --topic orders --add-config segment.ms=2w >answer.log 2>&1
 ok '... but a time with a unit is converted' warns '14d|1209600000'
 pasted delete --topic "$(printf 'topic-%d,' {1..60})tmp-a" "${change[@]}"
 ok 'a line that is too long is not offered in part' warns 'too long to show'
