@@ -29,6 +29,8 @@ static struct ledger ledger;
 static struct duties duties;
 static struct run_list runs;
 static unsigned last_id;
+static int journal_second;
+static mono_ms mono_now;
 
 static int set_up(void **state)
 {
@@ -47,6 +49,7 @@ static int tear_down(void **state)
 	ledger_fini(&ledger);
 	fixture_free(&fx);
 	runs.n = 0;
+	journal_second = 0;
 	return 0;
 }
 
@@ -67,9 +70,9 @@ static void journal(const char *phase, const char *command, const char *item)
 
 	last_id += str_same(phase, "intent");
 	strbuf_printf(&line,
-		"{'v':2,'id':'%016x','at':'2023-11-14T20:00:00.000Z','phase':'%s',"
+		"{'v':2,'id':'%016x','at':'2023-11-14T20:00:%02d.000Z','phase':'%s',"
 		"'cluster_id':'c','command':'%s','items':[{'topic':'t',%s}]}",
-		last_id, phase, command, item);
+		last_id, journal_second, phase, command, item);
 	for (char *at = line.s; *at; at++)
 		if (*at == '\'')
 			*at = '"';
@@ -96,7 +99,8 @@ static size_t count_duties(void)
 		.runs = &runs,
 		.cl = fixture_cluster(fx),
 		.cluster_id = "c",
-		.now = fixture_now(fx) });
+		.now = fixture_now(fx),
+		.mono = mono_now });
 	note(duties.done, DUTY_DONE);
 	note(duties.unjournaled, DUTY_OPEN);
 	return duties.n;
@@ -114,6 +118,19 @@ static void a_setting_lowered_twice_needs_its_first_value(void **state)
 	assert_int_equal(count_duties(), 0);
 	fixture_znode(fx, "/config/topics/t", MIN_ISR("1"));
 	assert_int_equal(count_duties(), 0);
+}
+
+static void a_config_that_was_read_before_the_outcome_ends_no_duty(void **state)
+{
+	const wall_ms read_at = { 1699992001000 }; /* 20:00:01 */
+
+	journal("intent", "alter-configs", EDIT("3", "1"));
+	fixture_znode(fx, "/config/topics/t", MIN_ISR("3"));
+	journal_second = 2;
+	journal("outcome", "alter-configs", EDIT("3", "1") ",'outcome':'taken'");
+	mono_now.ms = fixture_now(fx).ms;
+	fixture_cluster(fx)->topics[0]->config_asked.ms = read_at.ms;
+	assert_int_equal(count_duties(), 1);
 }
 
 static void a_change_that_did_not_happen_leaves_no_duty(void **state)
@@ -214,6 +231,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		DUTY_TEST(a_setting_lowered_twice_needs_its_first_value),
+		DUTY_TEST(a_config_that_was_read_before_the_outcome_ends_no_duty),
 		DUTY_TEST(a_change_that_did_not_happen_leaves_no_duty),
 		DUTY_TEST(a_recreation_by_an_earlier_release_needs_its_factor),
 		DUTY_TEST(a_recreated_or_deleted_topic_has_no_duty),
