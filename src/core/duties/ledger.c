@@ -281,6 +281,9 @@ static void take_setting(
 		put(ledger, debt);
 	if (!earlier || it->outcome != OUTCOME_DONE)
 		return;
+	/* A config that was read between the intent and the outcome may have the old value. */
+	if (earlier->id == re->id)
+		earlier->at = re->at;
 	if (debt.found >= earlier->wanted || str_same(it->after, earlier->override))
 		close_debt(ledger, earlier);
 	else if (debt.found >= 0)
