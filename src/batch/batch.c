@@ -470,6 +470,15 @@ static void use_session(struct batch_job *job, struct session *ss)
 	exit_unblock();
 }
 
+/* In one reading of the brokers, a later answer may only correct an old cache. A grace period would hide what it shows. */
+static bool allows_grace(const struct answer *an)
+{
+	const struct session_ask *ask = &an->asking.ask;
+	bool reads_znodes = ask->zookeeper && !ask->only_brokers;
+
+	return judges_health(an->command) && (ask->watch || reads_znodes);
+}
+
 /* NULL: it can't be opened. */
 static struct session *open_session(struct answer *an, struct err *err)
 {
@@ -477,7 +486,7 @@ static struct session *open_session(struct answer *an, struct err *err)
 
 	if (!ss)
 		return NULL;
-	if (judges_health(an->command))
+	if (allows_grace(an))
 		model_allow_grace(session_model(ss));
 	use_session(&an->job, ss);
 	session_tick(ss);

@@ -83,8 +83,13 @@ ok '... and gets no rescue' warns 'nothing is lost'
 given '{brokers: {"2": {listed: true}}, topics: {led: null}, kraft: true}'
 
 is 'a healthy KRaft cluster is OK' "$(level)" '0 "ok"'
-given '{brokers: {"2": {cut_off: true}}}'
+given '{brokers: {"2": {frozen: true}}}'
+given '{topics: {late: {partitions: {"0": {replicas: [1, 3], isr: [1]}}}}}'
 first 2
+has_warning() { [ "$(level)" = '1 "warning"' ]; }
+ok 'a topic that only a frozen cache lacks gets no grace as a new one' poll has_warning
+given '{brokers: {"2": {frozen: false}}, topics: {late: null}}'
+given '{brokers: {"2": {cut_off: true}}}'
 lacks_2() { [ "$(isr)" = '0 [1,3]' ]; }
 ok 'a broker without controllers hides no fault, once it has missed some ticks' poll lacks_2
 is '... and is named' "$(cause)" 'Broker 2 (127.0.0.1) runs, but is fenced'
