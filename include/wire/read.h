@@ -14,6 +14,7 @@ struct read_request {
 	const char *const *names; /* of the subjects */
 	size_t n;
 	bool is_alone; /* kafops has no ZooKeeper */
+	bool is_all;   /* of Metadata: all topics, instead of the subjects */
 };
 
 #endif

@@ -36,6 +36,12 @@ is "... and the controller's cache with a move that has ended" "$(answer_of '.it
 given '{brokers: {"1": {frozen: false}}}'
 partition '{replicas: [1, 2, 3]}'
 
+given '{brokers: {"1": {frozen: true}}}'
+given '{topics: {late: {partitions: {"0": {replicas: [2, 3], isr: [2]}}}}}'
+is 'a fault counts also in a topic that a frozen cache lacks' \
+    "$(answer_of '.items[].status' status)" '1 "warning"'
+given '{brokers: {"1": {frozen: false}}, topics: {late: null}}'
+
 request_timed_out=7
 inject "{request: \"reassignments\", fail: $request_timed_out}"
 is 'a stop is not safe while the controller times out' "$(answer_of .verdict safe-to-stop 2)" '5 "unknown"'

@@ -75,7 +75,7 @@ bool schedule_drop_if_old(
 /* Without ZooKeeper, after schedule_answered. `judges`: other brokers also confirm partitions. */
 void schedule_source_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, bool judges, mono_ms now);
-/* The topics of POLL_PEER_METADATA, and its answer. */
+/* The topics of POLL_PEER_METADATA (NULL: all), and its answer. */
 const struct poll_subjects *schedule_sample(const struct schedule *sched);
 void schedule_peer_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now);

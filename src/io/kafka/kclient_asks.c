@@ -633,6 +633,9 @@ static void choose_subjects(
 		is_own = false;
 	}
 	request->subjects = kc->subjects;
+	request->is_all = all == NULL;
+	if (request->is_all)
+		return;
 	for (size_t i = 0; i < all->n && request->n < POLL_SUBJECTS_MAX; i++) {
 		*next %= all->n;
 		const struct poll_subject *subject = &all->v[(*next)++];

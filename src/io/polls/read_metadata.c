@@ -13,7 +13,10 @@ static void encode_all(struct wire_writer *wr, const struct read_request *reques
 
 static void encode_named(struct wire_writer *wr, const struct read_request *request)
 {
-	wire_metadata_encode(wr, request->version, request->names, request->n);
+	if (request->is_all)
+		encode_all(wr, request);
+	else
+		wire_metadata_encode(wr, request->version, request->names, request->n);
 }
 
 static void encode_rights(struct wire_writer *wr, const struct read_request *request)

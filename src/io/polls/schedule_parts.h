@@ -65,7 +65,7 @@ struct source_check {
 	int32_t next;     /* gets that poll at once; or BROKER_NONE */
 	int32_t peers[2]; /* may be BROKER_NONE */
 	struct poll_subjects sample;
-	bool has_all_topics; /* the sample had all topics of that answer */
+	bool compares_all;   /* the sample is whole, so the peers list all their topics */
 	mono_ms disputed;    /* when another broker last began to report something else */
 	size_t n_moves;      /* partitions that look like a reassignment */
 	bool judges;

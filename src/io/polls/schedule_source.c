@@ -38,10 +38,13 @@ static uint64_t digest_of_topic(const struct md_topic *mt)
 	return digest;
 }
 
-static bool is_sampled(const struct poll_subjects *sample, const char *topic)
+static bool is_sampled(const struct source_check *source, const char *topic)
 {
+	const struct poll_subjects *sample = &source->sample;
 	struct poll_subject key = { .topic = topic };
 
+	if (source->compares_all)
+		return true;
 	return sample->n > 0 && bsearch(&key, sample->v, sample->n, sizeof(key), poll_subject_cmp);
 }
 
@@ -71,7 +74,7 @@ static size_t lagging_in_topic(const struct md_topic *mt)
 	return n;
 }
 
-static struct cache_view view_of(const struct metadata *md, const struct poll_subjects *sample)
+static struct cache_view view_of(const struct metadata *md, const struct source_check *source)
 {
 	uint64_t head = hash_int(HASH_START, md->controller);
 	struct cache_view view = { .shape = HASH_START, .n_brokers = md->n_brokers };
@@ -81,7 +84,7 @@ static struct cache_view view_of(const struct metadata *md, const struct poll_su
 	for (uint32_t i = 0; i < md->n_topics; i++) {
 		const struct md_topic *mt = &md->topics[i];
 
-		if (mt->n_partitions == 0 || !is_sampled(sample, mt->name))
+		if (mt->n_partitions == 0 || !is_sampled(source, mt->name))
 			continue;
 		view.digest = view.digest * 31 + digest_of_topic(mt);
 		view.shape = hash_int(hash_text(view.shape, mt->name), mt->n_partitions);
@@ -100,7 +103,7 @@ static bool is_newer(const struct cache_view *a, const struct cache_view *b)
 }
 
 /* A topic with a short ISR is always among them, so that no other source can hide the fault. */
-static void choose_sample(struct poll_subjects *sample, const struct metadata *md)
+static void choose_sample(struct source_check *source, const struct metadata *md)
 {
 	const char *names[POLL_SUBJECTS_MAX];
 	uint32_t step = sample_step(md), room = SAMPLE_PARTITIONS;
@@ -118,12 +121,13 @@ static void choose_sample(struct poll_subjects *sample, const struct metadata *m
 			room -= md->topics[i].n_partitions;
 		names[n++] = md->topics[i].name;
 	}
-	poll_subjects_fill_topics(sample, names, n);
+	poll_subjects_fill_topics(&source->sample, names, n);
+	source->compares_all = n == md->n_topics;
 }
 
 const struct poll_subjects *schedule_sample(const struct schedule *sched)
 {
-	return &sched->source.sample;
+	return sched->source.compares_all ? NULL : &sched->source.sample;
 }
 
 /* ---- the other brokers ---- */
@@ -369,24 +373,6 @@ static bool switch_if_outvoted(
 	return false;
 }
 
-/* True: the other brokers were queried for a verdict, but not about a new topic. Only once. */
-static bool repeat_for_new_topic(struct schedule *sched, const struct metadata *md, mono_ms now)
-{
-	struct source_check *source = &sched->source;
-
-	if (!source->has_all_topics || !has_open_question(sched))
-		return false;
-	for (uint32_t i = 0; i < md->n_topics; i++) {
-		if (is_sampled(&source->sample, md->topics[i].name))
-			continue;
-		choose_sample(&source->sample, md);
-		source->has_all_topics = false;
-		sched->question.ms = now.ms + 1;
-		return true;
-	}
-	return false;
-}
-
 /* True: the answer mustn't be used, and another one follows. */
 static bool replace_answer(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now)
@@ -396,11 +382,10 @@ static bool replace_answer(
 
 	if (!source->since.ms || sched->kraft.is_on || !br)
 		return false;
-	struct cache_view view = view_of(md, &source->sample);
+	struct cache_view view = view_of(md, source);
 
 	if (id == source->id)
-		return switch_if_outvoted(sched, &view, sched->metadata->timer.sent, now) ||
-			repeat_for_new_topic(sched, md, now);
+		return switch_if_outvoted(sched, &view, sched->metadata->timer.sent, now);
 	/* Without the last source, a second answer counts: a recreated topic also lowers the
 	 * epochs. */
 	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id));
@@ -458,7 +443,7 @@ void schedule_peer_metadata(
 	if (!br || md->n_brokers == 0)
 		return;
 	br->compared = br->slots[POLL_PEER_METADATA].timer.sent;
-	struct cache_view view = view_of(md, &source->sample);
+	struct cache_view view = view_of(md, source);
 	bool may_be_spreading = mono_since(br->compared, source->since) < SPREAD_MS;
 
 	if (id == source->controller && id == md->controller)
@@ -534,8 +519,8 @@ void schedule_source_metadata(
 	bool is_first = !source->since.ms, is_other_source = is_first || id != source->id;
 
 	if (judges && !sched->kraft.is_on && (is_first || source->is_settled))
-		choose_sample(&source->sample, md);
-	struct cache_view view = view_of(md, &source->sample);
+		choose_sample(source, md);
+	struct cache_view view = view_of(md, source);
 	bool is_repeated = !is_first && view.digest == source->view.digest;
 
 	/* Two brokers agree, so the first round waits only for requests that are on their way. */
@@ -547,7 +532,6 @@ void schedule_source_metadata(
 	source->id = id;
 	source->asked = sched->metadata->timer.sent;
 	source->view = view;
-	source->has_all_topics = judges && source->sample.n == md->n_topics;
 	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
 	source->n_moves = 0;
@@ -561,7 +545,7 @@ void schedule_source_metadata(
 		source->awaits_new_controller = id != md->controller;
 	source->controller = md->controller;
 	/* A verdict needs the controller's answer also for the topics outside the sample. */
-	if (is_first && judges && source->sample.n < md->n_topics && id != md->controller)
+	if (is_first && judges && !source->compares_all && id != md->controller)
 		switch_to(sched, md->controller);
 }
 
