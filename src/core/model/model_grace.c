@@ -7,7 +7,10 @@
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
-enum { SHRINK_HELD_MS = 800 }; /* a little less than the time between two polls */
+enum {
+	SHRINK_HELD_MS = 800, /* a little less than the time between two polls */
+	OVERSLEPT_MS = 1000
+};
 
 void model_allow_grace(struct model *md)
 {
@@ -167,16 +170,28 @@ static void settle_topic(struct model *md, struct topic *tp, wall_ms now)
 		model_judge_topic(md, tp, &(struct turn){ .at = now, .seen = now });
 }
 
+/* A process that was suspended has had no chance to see the new controller. */
+static void settle_election(struct model *md, wall_ms now)
+{
+	struct cluster *cl = &md->cl;
+	bool has_overslept = !cl->is_replayed && now.ms - cl->election_until.ms >= OVERSLEPT_MS;
+
+	if (has_overslept) {
+		cl->election_until.ms = now.ms + MODEL_GRACE_MS;
+		return;
+	}
+	cl->election_until.ms = 0;
+	md->bits |= CHG_CONN | CHG_CLUSTER;
+}
+
 void model_settle(struct model *md, wall_ms now)
 {
 	struct cluster *cl = &md->cl;
 
 	if (!has_passed(md->grace.due, now))
 		return;
-	if (has_passed(cl->election_until, now)) {
-		cl->election_until.ms = 0;
-		md->bits |= CHG_CONN | CHG_CLUSTER;
-	}
+	if (has_passed(cl->election_until, now))
+		settle_election(md, now);
 	md->grace.due = cl->election_until;
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		if (has_passed(cl->topics[i]->grace_due, now))

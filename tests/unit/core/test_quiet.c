@@ -370,6 +370,16 @@ static void an_election_of_the_controller_is_an_alarm_only_if_it_lasts(void **un
 	assert_int_equal(report().of[HEALTH_NO_CONTROLLER].count, 1);
 }
 
+static void a_suspended_console_reads_again_before_it_reports_an_election(void **unused)
+{
+	resign();
+	wait_for(10 * MODEL_GRACE_MS);
+	assert_int_not_equal(report().headline, HEADLINE_UNHEALTHY);
+	wait_for(model_settle_wait(fx->md, fixture_now(fx)));
+	resign();
+	assert_int_equal(report().of[HEALTH_NO_CONTROLLER].count, 1);
+}
+
 static void a_controller_that_dies_gets_no_grace(void **unused)
 {
 	resign();
@@ -462,6 +472,7 @@ UNIT_MAIN()
 		IN_BOTH(no_moment_of_a_move_is_an_alarm_or_a_problem),
 		IN_BOTH(an_original_replica_that_drops_out_of_a_move_is_an_alarm_at_once),
 		IN_BOTH(an_election_of_the_controller_is_an_alarm_only_if_it_lasts),
+		IN_BOTH(a_suspended_console_reads_again_before_it_reports_an_election),
 		IN_BOTH(a_replica_flaps_from_its_third_return_until_it_is_stable),
 		CLAIM(restarts_are_no_flapping, with_zookeeper),
 		CLAIM(an_assigned_replica_that_never_joins_is_an_alarm_after_the_grace,
