@@ -36,6 +36,9 @@ struct unanswered_request {
 	int32_t broker;
 	wall_ms sent;
 	uint64_t fingerprint; /* of Metadata, which can't change without ZooKeeper */
+	/* True: the broker is unreachable, so its answer isn't worth waiting for. May be NULL. */
+	bool (*is_unreachable)(const void *ctx, int32_t broker);
+	const void *ctx;
 };
 
 enum unanswered_verdict {

@@ -150,6 +150,14 @@ static dur_ms retry_wait(size_t n_open, size_t n_at_broker)
 	return wait;
 }
 
+static bool is_awaited(
+	const struct unanswered_entry *entry, const struct unanswered_request *request)
+{
+	if (request->is_unreachable && request->is_unreachable(request->ctx, entry->broker))
+		return false;
+	return age(entry, request->sent) < UNANSWERED_OVERDUE_MS;
+}
+
 static enum unanswered_verdict judge(const struct unanswered_note *note,
 	const struct unanswered_request *request, int32_t broker, struct err *err)
 {
@@ -160,13 +168,13 @@ static enum unanswered_verdict judge(const struct unanswered_note *note,
 	for (const struct unanswered_entry *entry = note->v; entry < note->v + note->n; entry++) {
 		if (entry->is_excused)
 			continue;
+		if (is_awaited(entry, request))
+			return UNANSWERED_WAIT;
 		n_open++;
 		oldest = age(entry, request->sent) > oldest ? age(entry, request->sent) : oldest;
 		newest = dur_sooner(newest, age(entry, request->sent));
 		has_changed &= entry->fingerprint != (request->fingerprint & INT64_MAX);
 	}
-	if (n_open > 0 && newest < UNANSWERED_OVERDUE_MS)
-		return UNANSWERED_WAIT;
 	if (n_at_broker < UNANSWERED_LIMIT && note->n < UNANSWERED_MAX &&
 		(has_changed || newest >= retry_wait(n_open, n_at_broker)))
 		return UNANSWERED_SEND;

@@ -38,12 +38,21 @@ struct guarded {
 	bool connects_early; /* with the first Metadata, before a poll is due */
 };
 
+static bool is_unreachable(const void *ctx, int32_t broker)
+{
+	const struct klink *link = klink_find(ctx, broker);
+
+	return link && link->state == LINK_FAILED;
+}
+
 struct guarded *guarded_new(struct kclient *kc)
 {
 	struct guarded *guard = mem_zalloc(sizeof(*guard));
 
 	guard->kc = kc;
 	guard->request.broker = BROKER_NONE;
+	guard->request.is_unreachable = is_unreachable;
+	guard->request.ctx = kc;
 	guard->connects_early = kc->opt.expects_configs;
 	return guard;
 }

@@ -22,11 +22,13 @@ enum { SECOND = 1000, MINUTE = 60 * SECOND, DAY = 24 * 60 * MINUTE, START = 1000
 static char folder[PATH_MAX], path[PATH_MAX];
 static struct unanswered_request last;
 static struct err why;
+static int32_t dead_broker;
 
 static int make_folder(void **unused)
 {
 	const char *tmp = getenv("TMPDIR");
 
+	dead_broker = -1;
 	str_printf(folder, sizeof(folder), "%s/kafops-unanswered-XXXXXX", tmp ? tmp : "/tmp");
 	return !mkdtemp(folder) || setenv("XDG_STATE_HOME", folder, 1) ||
 		!str_printf(path, sizeof(path), "%s/kafops/unanswered/c", folder);
@@ -40,11 +42,20 @@ static int remove_folder(void **unused)
 	return 0;
 }
 
+static bool is_dead(const void *ctx, int32_t broker)
+{
+	return broker == dead_broker;
+}
+
 /* Claims as a new process would, with `n` brokers. */
 static enum unanswered_verdict claim(int64_t at, size_t n, uint64_t fingerprint)
 {
 	static const int32_t brokers[] = { 1, 2, 3 };
-	struct unanswered_request request = { "c", -1, { START + at }, fingerprint };
+	struct unanswered_request request = { .cluster_id = "c",
+		.broker = -1,
+		.sent = { START + at },
+		.fingerprint = fingerprint,
+		.is_unreachable = is_dead };
 	enum unanswered_verdict verdict;
 
 	do {
@@ -64,6 +75,15 @@ static void a_second_process_waits_for_the_answer(void **unused)
 	assert_true(unanswered_clear(&last, true));
 	assert_int_equal(claim(20, 3, 0), UNANSWERED_SEND);
 	assert_int_equal(last.broker, 1);
+}
+
+static void no_process_waits_for_the_answer_of_a_dead_broker(void **unused)
+{
+	assert_int_equal(claim(0, 3, 0), UNANSWERED_SEND);
+	dead_broker = last.broker;
+	assert_int_equal(claim(10, 3, 0), UNANSWERED_SEND);
+	assert_int_not_equal(last.broker, dead_broker);
+	assert_int_equal(claim(20, 3, 0), UNANSWERED_WAIT);
 }
 
 static void a_command_each_minute_for_a_day_blocks_three_threads_per_broker(void **unused)
@@ -181,6 +201,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_second_process_waits_for_the_answer),
+		TEST(no_process_waits_for_the_answer_of_a_dead_broker),
 		TEST(a_command_each_minute_for_a_day_blocks_three_threads_per_broker),
 		TEST(the_waits_between_retries_double),
 		TEST(neither_time_nor_changes_exceed_the_limit),
