@@ -105,13 +105,14 @@ static enum debt_verdict judge_setting(
 {
 	const char *override = kafka_config_find(&tp->config, debt->name);
 	int64_t value = override ? retention_limit(override, 1) : default_of(debt->name, fa->cl);
-	dur_ms age = mono_since(fa->mono, tp->config_asked);
-	bool is_older = tp->config_asked.ms && fa->now.ms - age < debt->at.ms;
+	dur_ms age = tp->config_asked.ms ? mono_since(fa->mono, tp->config_asked) : 0;
+	dur_ms read_after = fa->now.ms - age - debt->at.ms;
+	bool is_older = tp->config_asked.ms && read_after < 0;
 
 	if (!fact_is_known(&tp->config_fact) || is_older)
 		return DEBT_UNVERIFIED;
 	if (value >= debt->wanted || str_same(override, debt->override))
-		return done_if_settled(debt, fa);
+		return read_after >= SETTLE_MS ? DEBT_DONE : DEBT_HIDDEN;
 	if (value < 0)
 		return DEBT_UNVERIFIED;
 	debt->found = value;

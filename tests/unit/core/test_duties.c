@@ -133,6 +133,19 @@ static void a_config_that_was_read_before_the_outcome_ends_no_duty(void **state)
 	assert_int_equal(count_duties(), 1);
 }
 
+static void a_config_from_a_broker_that_may_lag_ends_no_duty(void **state)
+{
+	const wall_ms read_at = { 1699992001000 }; /* 20:00:01 */
+
+	journal("intent", "alter-configs", EDIT("3", "1"));
+	fixture_znode(fx, "/config/topics/t", MIN_ISR("3"));
+	mono_now.ms = fixture_now(fx).ms;
+	fixture_cluster(fx)->topics[0]->config_asked.ms = read_at.ms;
+	assert_int_equal(count_duties(), 0);
+	fixture_znode(fx, "/config/topics/t", MIN_ISR("1"));
+	assert_int_equal(count_duties(), 1);
+}
+
 static void a_change_that_did_not_happen_leaves_no_duty(void **state)
 {
 	journal("intent", "alter-configs", EDIT("2", "1"));
@@ -232,6 +245,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		DUTY_TEST(a_setting_lowered_twice_needs_its_first_value),
 		DUTY_TEST(a_config_that_was_read_before_the_outcome_ends_no_duty),
+		DUTY_TEST(a_config_from_a_broker_that_may_lag_ends_no_duty),
 		DUTY_TEST(a_change_that_did_not_happen_leaves_no_duty),
 		DUTY_TEST(a_recreation_by_an_earlier_release_needs_its_factor),
 		DUTY_TEST(a_recreated_or_deleted_topic_has_no_duty),
