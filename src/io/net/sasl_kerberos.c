@@ -48,6 +48,8 @@ static bool no_ticket(const struct client_login *how, OM_uint32 minor, struct er
 	if (how->use_keytab && minor == (OM_uint32)KRB5_FCC_NOFILE)
 		return err_set(err, ERR_REFUSED, "GSSAPI: %s has no key of %s (%s)", how->keytab ? how->keytab : "the keytab",
 			       how->principal ? how->principal : "anybody", remedy(how));
+	if (minor == (OM_uint32)KRB5_CONFIG_BADFORMAT || minor == (OM_uint32)KRB5_CONFIG_CANTOPEN)
+		return err_set(err, ERR_REFUSED, "GSSAPI: %s (check krb5.conf)", why);
 	if (is_unreachable)
 		return err_set(err, ERR_NET, "GSSAPI: %s (krb5.conf names the KDCs)", why);
 	return err_set(err, ERR_REFUSED, "GSSAPI: no Kerberos ticket: %s (%s)", why, remedy(how));
@@ -159,6 +161,8 @@ bool sasl_kerberos_fails(const struct client_login *how, const char *host, const
 
 	if (strstr(why, "Cannot contact any KDC"))
 		return err_set(err, ERR_NET, "GSSAPI: %s (krb5.conf names the KDCs)", why);
+	if (strstr(why, "expired"))
+		return err_set(err, ERR_REFUSED, "GSSAPI: no Kerberos ticket: %s (%s)", why, remedy(how));
 	return err_set(err, ERR_REFUSED, "GSSAPI: no ticket for the broker as %s/%s: %s (sasl.kerberos.service.name, or the "
 		       "broker's name)", service, host, why);
 }

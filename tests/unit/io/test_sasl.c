@@ -17,6 +17,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
+#include "io/net/sasl_kerberos.h"
 #include "tests/lib/unit.h"
 
 static const wall_ms now = { 1700000000000 };
@@ -253,6 +254,34 @@ static void a_keytab_without_the_principal_is_a_sentence(void **state)
 	unlink(keytab);
 }
 
+static void an_expired_ticket_needs_kinit(void **state)
+{
+	const struct client_login cache = { .mechanism = CLIENT_GSSAPI };
+	struct err err = { 0 };
+
+	sasl_kerberos_fails(&cache, "b1", "GSSAPI Error: Unspecified GSS failure. (Ticket expired)", &err);
+	assert_non_null(strstr(err.text, "run kinit"));
+}
+
+static void a_damaged_krb5_conf_is_named(void **state)
+{
+	const struct client_login cache = { .mechanism = CLIENT_GSSAPI };
+	struct err err = { 0 };
+	char path[64];
+
+	assert_true(str_printf(path, sizeof(path), "%s/settings", folder));
+	FILE *file = fopen(path, "w");
+
+	assert_non_null(file);
+	fputs("[libdefaults\n", file);
+	fclose(file);
+	setenv("KRB5_CONFIG", path, 1);
+	assert_null(sasl_login_new(&cache, "b1", now, &err));
+	unsetenv("KRB5_CONFIG");
+	unlink(path);
+	assert_string_equal(err.text, "GSSAPI: Improper format of Kerberos configuration file (check krb5.conf)");
+}
+
 /* ---- OAUTHBEARER ------------------------------------------------------------------------ */
 
 static void a_denied_token_is_answered_as_the_rfc_says(void **state)
@@ -333,6 +362,8 @@ UNIT_MAIN()
 		cmocka_unit_test(a_delegation_token_is_refused_in_a_sentence),
 		cmocka_unit_test(a_ticket_that_is_not_there_is_a_sentence),
 		cmocka_unit_test(a_keytab_without_the_principal_is_a_sentence),
+		cmocka_unit_test(an_expired_ticket_needs_kinit),
+		cmocka_unit_test(a_damaged_krb5_conf_is_named),
 		cmocka_unit_test(a_denied_token_is_answered_as_the_rfc_says),
 	};
 
