@@ -290,21 +290,26 @@ static void add_option(struct command_line *ln, const char *name, const char *va
 		ln->words[ln->n++] = value;
 }
 
-static void take_topic(struct command_line *ln, const char *name, bool is_option)
+/* For groups, offsets and configs, Kafka's tools take exact names. In a pattern, a dot would match more. */
+static const char *exact_pattern(struct command_line *ln, const char *name)
 {
-	/* For offsets and configs, Kafka's tools take exact names. In a pattern, a dot would match more. */
-	bool is_exact = ln->subject == OFFSETS || ln->subject == CONFIGS;
 	SCOPED_STRBUF(pattern);
 
+	if (!topic_name_is_legal(name))
+		return name;
+	pattern_add_topic(&pattern, name);
+	return arena_printf(ln->ar, "%s", pattern.s);
+}
+
+static void take_topic(struct command_line *ln, const char *name, bool is_option)
+{
 	if (options_has_partitions(name)) {
 		add_option(ln, "--partition", strchr(name, ':') + 1);
 		name = arena_printf(ln->ar, "%.*s", (int)strcspn(name, ":"), name);
 		ln->has_partitions = ln->is_changed = true;
 	}
-	if (is_exact && topic_name_is_legal(name)) {
-		pattern_add_topic(&pattern, name);
-		name = pattern.s;
-	}
+	if (ln->subject == OFFSETS || ln->subject == CONFIGS)
+		name = exact_pattern(ln, name);
 	ln->n_names++;
 	ln->has_bare_name |= !is_option;
 	ln->is_changed |= !is_option || ln->topics.len > 0;
@@ -385,6 +390,8 @@ static void take_word(struct command_line *ln, struct typed_word word)
 		take_bare_word(ln, name);
 	else if (str_same(name, "--topic") && word.value)
 		take_topic(ln, word.value, true);
+	else if (str_same(name, "--group") && word.value && ln->subject == GROUPS)
+		add_option(ln, name, exact_pattern(ln, word.value));
 	else
 		add_option(ln, name, word.value);
 }

@@ -95,6 +95,7 @@ static void a_line_of_a_runbook_gets_its_counterpart_or_a_reason(void **state)
 		{ "consumer-groups --list", "Write: kafops groups --output tsv | tail -n +2 | cut -f1" },
 		{ "kafka-consumer-groups.sh --describe --all-groups", "Write: kafops groups --partitions" },
 		{ "--describe --group a --group=b --members --verbose", "Write: kafops groups --partitions --group a,b" },
+		{ "--describe --group a.c", "Write: kafops groups --partitions --group 'a\\.c'" },
 		{ "groups billing", "Write: kafops groups --group billing" },
 		{ "groups --delete --group g --topic t", "reset-offsets --delete-offsets" },
 		{ "--reset-offsets --group g --topic a.b:0,1 --shift-by -1 --dry-run",
