@@ -65,9 +65,9 @@ struct source_check {
 	int32_t next;     /* gets that poll at once; or BROKER_NONE */
 	int32_t peers[2]; /* may be BROKER_NONE */
 	struct poll_subjects sample;
-	bool compares_all;   /* the sample is whole, so the peers list all their topics */
-	mono_ms disputed;    /* when another broker last began to report something else */
-	size_t n_moves;      /* partitions that look like a reassignment */
+	bool compares_all; /* the sample is whole, so the peers list all their topics */
+	mono_ms disputed;  /* when another broker last began to report something else */
+	size_t n_moves;    /* partitions that look like a reassignment */
 	bool judges;
 	bool awaits_new_controller; /* its own cache hasn't named it yet */
 	bool is_settled;            /* the first round waits no longer */
