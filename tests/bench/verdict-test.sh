@@ -35,8 +35,8 @@ ok 'five of seven are unclear' passes unclear TIME '[900] * 5 + [100] * 2' "$ste
 ok 'a disturbed turn of the release hides nothing' fails FAILED TIME '[130] * 7' '[900] + [100] * 6'
 ok 'a machine that changes its speed hides nothing' fails FAILED TIME '[130, 390] * 3' '[100, 300] * 3'
 ok 'a share of a core is only shown' passes '| 9 % | 9.00 |' SHARE '[9]' '[1]'
-ok 'a ratio within its limit passes' passes '10 times as fast' TIME '[10] * 7' "$steady" 'Peer("kcat", 0.2)'
-ok 'a ratio above its limit fails' fails 'FAILED: above' TIME '[30] * 7' "$steady" 'Peer("kcat", 0.2)'
+ok 'a ratio within its limit passes' passes 'kcat takes 10 times as long' TIME '[10] * 7' "$steady" 'Peer("kcat", 0.2)'
+ok 'a ratio above its limit fails' fails 'FAILED: below 5 ' TIME '[30] * 7' "$steady" 'Peer("kcat", 0.2)'
 goal='Peer("kcat", 0.2, is_goal=True)'
 ok 'a missed goal is a known limit' passes 'known limit' TIME "$steady" "$steady" "$goal"
 ok 'a known limit may not get worse' fails FAILED TIME '[130] * 7' "$steady" "$goal"
@@ -57,7 +57,7 @@ is 'a run that failed is not published' "$(publish 2>&1)" \
 printf '%s\n' 'cores:   2' 'cpu:     Z80' 'result:  passed' >>"$scratch/rows"
 must publish
 is 'a page gets the processor and the measured row, without the release' "$(cat "$scratch/page")" \
-    "$(page '| load | 20 ms | 5 times as fast as kcat |' 'Z80, 2 cores.')"
+    "$(page '| load | 20 ms | kcat takes 5 times as long |' 'Z80, 2 cores.')"
 page '| old | 9 ms |  |' >"$scratch/page"
 is 'a row that was not measured is an error' "$(publish 2>&1)" "$scratch/page: the results have no figure named old"
 done_testing

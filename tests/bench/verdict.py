@@ -70,14 +70,11 @@ def check(row, miss, ours, allowed):
 
 def compare_with_peer(row, peer, ours, theirs):
     times = ratio(ours, theirs)
-    if times < 0.5:
-        row.notes.append(f"{number(1 / times)} times as fast as {peer.name}")
-    else:
-        row.notes.append(f"{times:.2f} times as long as {peer.name}")
+    row.notes.append(f"{peer.name} takes {number(1 / times)} times as long")
     if not peer.is_goal:
-        check(row, f"above {peer.limit:.3g} times as long", ours, [their * peer.limit for their in theirs])
+        check(row, f"below {number(1 / peer.limit)}", ours, [their * peer.limit for their in theirs])
     elif times > peer.limit:
-        row.notes.append(f"**known limit**, the goal is {peer.limit:g}")
+        row.notes.append(f"**known limit**, the goal is {number(1 / peer.limit)}")
 
 
 def judge(name, kind, samples, peer=None):
