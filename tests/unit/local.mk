@@ -161,6 +161,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_kafka_write.c \
 	tests/unit/io/test_hint.c \
 	tests/unit/io/test_schedule_kraft.c \
+	tests/unit/io/test_schedule_source.c \
 	tests/unit/io/test_polls.c \
 	tests/unit/io/test_kclient.c \
 	tests/unit/io/test_kclient_mock.c \

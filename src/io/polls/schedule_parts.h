@@ -34,7 +34,6 @@ struct cache_view {
 	uint64_t shape;   /* a digest of only the topics' names, ids and sizes */
 	int64_t epochs;   /* the sum of the leader epochs */
 	size_t n_lagging; /* replicas that are out of sync */
-	uint32_t n_brokers;
 };
 
 struct polled_broker {
@@ -50,6 +49,7 @@ struct polled_broker {
 	mono_ms runs_since;     /* its first answer as such a broker; {0}: none */
 	bool stays_unlisted;    /* after that answer, the source and its peers were queried again */
 	mono_ms compared;       /* when its last answer as a peer was requested */
+	uint32_t n_listed;      /* brokers, in that answer */
 	mono_ms differs_since;  /* from the source; {0}: it doesn't */
 	struct cache_view view; /* of the answer that differs */
 	mono_ms outvoted;       /* its cache was old then, and may still be; {0}: no */
@@ -61,6 +61,7 @@ struct source_check {
 	mono_ms since; /* of the first answer with this digest; {0}: none has come */
 	mono_ms asked; /* when the last answer was requested */
 	struct cache_view view;
+	uint32_t n_listed; /* brokers */
 	int32_t id, controller;
 	int32_t next;     /* gets that poll at once; or BROKER_NONE */
 	int32_t peers[2]; /* may be BROKER_NONE */
@@ -69,7 +70,7 @@ struct source_check {
 	mono_ms disputed;  /* when another broker last began to report something else */
 	size_t n_moves;    /* partitions that look like a reassignment */
 	bool judges;
-	bool awaits_new_controller; /* its own cache hasn't named it yet */
+	bool awaits_new_controller; /* its own cache hasn't caught up yet */
 	bool is_settled;            /* the first round waits no longer */
 	int n_switches;
 	mono_ms wait_from;

@@ -77,7 +77,7 @@ static size_t lagging_in_topic(const struct md_topic *mt)
 static struct cache_view view_of(const struct metadata *md, const struct source_check *source)
 {
 	uint64_t head = hash_int(HASH_START, md->controller);
-	struct cache_view view = { .shape = HASH_START, .n_brokers = md->n_brokers };
+	struct cache_view view = { .shape = HASH_START };
 
 	for (uint32_t i = 0; i < md->n_brokers; i++)
 		view.digest += hash_int(head, md->brokers[i].id);
@@ -206,8 +206,7 @@ static bool peer_lists_more_brokers(const struct schedule *sched)
 	for (int i = 0; i < 2; i++) {
 		const struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
 
-		if (peer && peer->differs_since.ms &&
-			peer->view.n_brokers > sched->source.view.n_brokers)
+		if (peer && peer->n_listed > sched->source.n_listed)
 			return true;
 	}
 	return false;
@@ -446,9 +445,10 @@ void schedule_peer_metadata(
 	struct cache_view view = view_of(md, source);
 	bool may_be_spreading = mono_since(br->compared, source->since) < SPREAD_MS;
 
-	if (id == source->controller && id == md->controller)
-		source->awaits_new_controller = false;
+	br->n_listed = md->n_brokers;
 	if (view.digest == source->view.digest) {
+		if (id == source->controller)
+			source->awaits_new_controller = false;
 		br->differs_since.ms = 0;
 		if (mono_since(now, br->outvoted) >= OUTVOTED_MS)
 			br->outvoted.ms = 0;
@@ -532,6 +532,7 @@ void schedule_source_metadata(
 	source->id = id;
 	source->asked = sched->metadata->timer.sent;
 	source->view = view;
+	source->n_listed = md->n_brokers;
 	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
 	source->n_moves = 0;
