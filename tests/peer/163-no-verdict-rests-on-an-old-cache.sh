@@ -23,6 +23,24 @@ terminals_stop
 given '{brokers: {"1": {frozen: false}}}'
 partition '{isr: null}'
 
+given '{topics: {pair: {partitions: {"0": {replicas: [1, 3], epoch: 1}, "1": {replicas: [2, 3], epoch: 1}}}}}'
+console_start --bootstrap-server "$address" --view overview
+wait_text ' HEALTHY'
+given '{brokers: {"1": {frozen: true}, "2": {frozen: true}, "3": {up: false}}}'
+wait_text "doesn't answer"
+given '{brokers: {"3": {up: true}}}'
+ok 'a broker that was only out of reach leaves the cluster HEALTHY' wait_text ' HEALTHY   '
+given '{brokers: {"3": {up: false}}}'
+wait_text "doesn't answer"
+inject '{request: "metadata", broker: 3, delay: 1}'
+given '{brokers: {"3": {up: true}},
+    topics: {pair: {partitions: {"0": {isr: [1], epoch: 2}, "1": {isr: [2], epoch: 2}}}}}'
+wait_text -E ' HEALTHY|UNHEALTHY +[12] under-replicated'
+ok "... but not if its cache shows a fault that the others hide" screen_lacks ' HEALTHY'
+terminals_stop
+no_faults
+given '{brokers: {"*": {frozen: false}}, topics: {pair: null}}'
+
 given '{brokers: {"1": {frozen: true}, "2": {frozen: true}}}'
 partition '{isr: [1, 3], epoch: 2}'
 is 'a higher leader epoch outvotes two frozen caches' "$(answer_of '.items[].status' status)" '1 "warning"'

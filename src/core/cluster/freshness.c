@@ -237,7 +237,9 @@ static const struct evidence pending = { GAP_PENDING, "reading the partitions ag
 
 static struct evidence check_one_moment(const struct cluster *cl)
 {
-	return cl->outdated_at.ms ? pending : enough;
+	bool is_before_reconnect = !cl->is_replayed && cluster_as_of(cl).ms < cl->reconnected_at.ms;
+
+	return cl->outdated_at.ms || is_before_reconnect ? pending : enough;
 }
 
 /* A reading is recent when it arrives, however slow the link or busy the cluster is. */
