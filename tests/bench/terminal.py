@@ -17,8 +17,8 @@ from turns import PROGRAMS, fresh_state, now_ms, words
 
 PATIENCE_MS = 180_000
 LOADED = r"\A.* (live|polled) "
-# Ten rows of the topic list, each with its state.
-TOPIC_ROWS = r"(?m)(^.{1,4}bench-\d+ .* (ok|under|at.min\S*) .*\n){10}"
+# Ten rows of the topic list, each with its own state. A pane to its right has states too.
+TOPIC_ROWS = r"(?m)(^.{1,4}bench-\d+ [^│\n]* (ok|under|at.min\S*) .*\n){10}"
 
 try:
     vterm = ctypes.CDLL("libvterm.so.0")
