@@ -4,13 +4,16 @@
  * it exists. Any other changes its dir after the reassignment, whose leader epochs could end the
  * move.
  */
+#include "base/minmax.h"
 #include "core/configs/retention.h"
 #include "drive.h"
 
 enum {
 	EPOCH_MS = 1000,  /* for the reassignment's last leader epoch to reach the brokers */
 	STALL_MS = 15000, /* a throttled copy grows at least every 11 s */
-	DOUBLINGS_MAX = 5
+	DOUBLINGS_MAX = 5,
+	SOON_SECONDS = 10,   /* between regular reports of sizes */
+	DIR_SPEED = 10 << 20 /* assumed without a throttle */
 };
 
 #define RESUMES " After the broker's restart, Kafka may continue the move without a throttle."
@@ -24,6 +27,11 @@ struct dir_replica {
 	const char *wanted; /* NULL: any */
 	struct replica_logs logs;
 };
+
+int64_t dirs_speed(const struct run_settings *settings)
+{
+	return settings->plan.dir_throttle ? settings->plan.dir_throttle : DIR_SPEED;
+}
 
 static const char *wanted_dir(const struct driver *dr, const struct run_part *part, size_t i)
 {
@@ -281,6 +289,28 @@ bool dirs_cancel(struct driver *dr, struct task *task)
 	if (is_done && error)
 		drive_end(dr, task->part, PART_FAILED, error);
 	return is_done && !error;
+}
+
+bool dirs_end_soon(struct driver *dr)
+{
+	int64_t speed = dirs_speed(&dr->run->settings), left = 0;
+	bool is_growing = false;
+
+	for (size_t i = 0; i < dr->n_tasks; i++)
+		for (size_t k = 0; k < dr->tasks[i]->part->target.n_replicas; k++) {
+			if (!dr->tasks[i]->dirs[k].is_copying)
+				continue;
+			struct dir_replica re = replica_of(dr, dr->tasks[i], k);
+
+			if (!re.logs.current || !re.logs.future)
+				continue;
+			left += MAX(re.logs.current->size_bytes - re.logs.future->size_bytes, 0);
+			if (left / SOON_SECONDS > speed)
+				return false;
+			is_growing |= !drive_is_past(
+				dr, drive_broker(dr, re.id)->dir_progress_at, STALL_MS);
+		}
+	return is_growing && dr->run->mode != RUN_PAUSED;
 }
 
 /* A new replica that isn't reported yet counts as placed. */

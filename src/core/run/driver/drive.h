@@ -363,6 +363,10 @@ void follow_task(struct driver *dr, struct task *task);
 bool dirs_place(struct driver *dr, struct task *task);
 bool dirs_follow(struct driver *dr, struct task *task);
 bool dirs_cancel(struct driver *dr, struct task *task);
+/* In bytes per second, on each broker. */
+int64_t dirs_speed(const struct run_settings *settings);
+/* The moves between log dirs grow, and may all end before the next regular report of sizes. */
+bool dirs_end_soon(struct driver *dr);
 bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part);
 
 /* gates.c. The texts say why a partition must wait; NULL: it needn't. */

@@ -11,10 +11,8 @@
 #include "core/configs/retention.h"
 #include "schedule.h"
 
-enum {
-	DIR_QUEUE_SECONDS = 10, /* of moves between log dirs that may wait on a broker */
-	DIR_SPEED = 10 << 20    /* assumed for that, without a throttle */
-};
+/* Of moves between log dirs that may wait on a broker: more than two reports of sizes. */
+enum { DIR_QUEUE_SECONDS = 30 };
 
 struct disk_load {
 	size_t n_copies;
@@ -218,10 +216,9 @@ static bool fits_dir_queue(const struct run_settings *settings, const struct dis
 {
 	size_t n_moves = use->broker->n_dir_moves;
 	int64_t bytes = disk_bytes_plus(use->broker->dir_move_bytes, use->bytes);
-	int64_t speed = settings->plan.dir_throttle ? settings->plan.dir_throttle : DIR_SPEED;
 	bool has_few = n_moves < 2 || n_moves < use->br->disks->n_dirs / 2;
 
-	return settings->no_wait || has_few || bytes / DIR_QUEUE_SECONDS <= speed;
+	return settings->no_wait || has_few || bytes / DIR_QUEUE_SECONDS <= dirs_speed(settings);
 }
 
 const char *load_why_busy(struct driver *dr, struct disk_uses uses)

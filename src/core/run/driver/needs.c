@@ -3,7 +3,7 @@
 #include "core/throttles/lag_limit.h"
 #include "drive.h"
 
-enum { MARKS_AGE_MS = 60000, SCAN_MS = 1000, FIRST_SAMPLE_MS = 1000 };
+enum { MARKS_AGE_MS = 60000, SCAN_MS = 1000, FIRST_SAMPLE_MS = 1000, LAST_SAMPLES_MS = 2000 };
 
 struct topic_names {
 	const char **v;
@@ -171,6 +171,9 @@ void needs_hasten_sizes(struct driver *dr)
 		dr->sizes_from.ms = dr->began_at.ms + QUOTA_WINDOW_MS;
 	else if (needs_writes && drive_is_past(dr, dr->began_at, FIRST_SAMPLE_MS))
 		dr->sizes_from.ms = dr->began_at.ms + FIRST_SAMPLE_MS;
+	else if (!has_more && drive_is_past(dr, dr->sizes_from, LAST_SAMPLES_MS) &&
+		dirs_end_soon(dr))
+		dr->sizes_from = dr->now;
 	for (size_t i = 0; dr->may_start && i < dr->n_tasks; i++)
 		dr->sizes_from = mono_latest(dr->sizes_from, budget_size_expired(dr, dr->tasks[i]));
 }
