@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What a console sends to its terminal, and what it reads from a cluster of 50,000 partitions."""
+"""What a console sends to its terminal, what it reads from 50,000 partitions, and when it alarms."""
 
 import contextlib
 import os
@@ -7,7 +7,7 @@ import signal
 from dataclasses import dataclass
 
 from tap import note
-from terminal import LOADED, Console
+from terminal import LOADED, PATIENCE_MS, Console
 from turns import PROGRAMS, now_ms, scripted_brokers, take_turns
 from verdict import OURS, RELEASE, Row, number
 
@@ -17,6 +17,14 @@ CLUSTER = ("--topics", 2500, "--partitions", 20, "--brokers", 30, "--groups", 10
            "--prefix", "prod.eu-west-1.checkout.order-events-")
 SETTLE_SECONDS = 60  # the first sizes, rates and topic configs
 MINUTES = 2
+# Each log dir has about 4 TB, and these writes fill the rest in ten minutes.
+FILLING_CLUSTER = (*CLUSTER, "--writes", 5400)
+DISK_SIZE = "8TB"
+ALARM = "AT RISK|dir-full"
+ALARM_SPREAD_MAX = 1.5
+# The arguments, the columns and the rows of each process that must alarm.
+WATCHERS = {"wall": (["--view", "overview"], 160, 50), "topics": (["--view", "topics"], 80, 24),
+            "recorder": (["events", "--watch"], 160, 50)}
 
 
 @dataclass
@@ -111,8 +119,38 @@ def held_key_row():
     return row
 
 
+def alarm_seconds():
+    """Returns the time of each watcher's alarm. Each watcher has its own brokers."""
+    with contextlib.ExitStack() as stack:
+        waiting, seconds = {}, {}
+        for name, (args, columns, rows) in WATCHERS.items():
+            brokers = stack.enter_context(scripted_brokers(*FILLING_CLUSTER))
+            command = [PROGRAMS[OURS], *args, *brokers.source, "--log-dir-size", DISK_SIZE]
+            waiting[name] = stack.enter_context(Console(*command, columns=columns, rows=rows))
+        while waiting:
+            for name, console in list(waiting.items()):
+                console.rest(100)
+                waited = now_ms() - console.begun
+                assert waited < PATIENCE_MS, f"no alarm in the {name}; the others took {seconds}"
+                if console.shows(ALARM):
+                    seconds[name] = round(waited / 1000)
+                    del waiting[name]
+        return seconds
+
+
+def alarm_row():
+    seconds = alarm_seconds()
+    note(f"Seconds until the alarm: {seconds}")
+    slowest = max(seconds.values())
+    row = Row("Alarm for a disk with ten minutes left", f"{slowest} s", "")
+    if slowest > ALARM_SPREAD_MAX * min(seconds.values()):
+        row.failures.append("the time depends on the view")
+    return row
+
+
 def figures():
     yield held_key_row()
+    yield alarm_row()
     loads = idle_loads()
     for view in VIEWS:
         yield load_row(view, loads[view, OURS], loads[view, RELEASE])
