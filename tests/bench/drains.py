@@ -55,7 +55,7 @@ CASES = {
     "large": Case("4.4.0", [Topics(4, 8, 12_500_000)], known_limit=1.25),
     "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)],
                    known_limit=1.25),
-    "log-dir": Case("4.4.0", [Topics(4, 16, 5 * MB)], is_log_dir=True),
+    "log-dir": Case("4.4.0", [Topics(4, 16, 5 * MB)], known_limit=1.25, is_log_dir=True),
     "holds": Case("4.4.0", HALF_MB, throttle=4 * MB, is_timed=False),
     "holds-zookeeper": Case("2.8.2", HALF_MB, is_timed=False),
 }
