@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Fair shares: the most even division of bytes, replicas or leaders that racks and disks allow.
+ * Nodes are brokers, or the log dirs of one broker, and are named by their index. Pure.
+ */
+#ifndef CORE_REASSIGN_SHARES_H
+#define CORE_REASSIGN_SHARES_H
+
+#include "core/reassign/plan_facts.h"
+
+enum { SHARE_UNPLACED = -1 };
+
+/* The disks of a node. */
+struct share_disks {
+	int64_t size;    /* -1: unknown */
+	int64_t foreign; /* the used bytes that are no replicas */
+};
+
+struct share_node {
+	int rack;        /* the index of the rack's first node; a node without a rack is alone */
+	bool takes_part; /* the other nodes keep what they have, and have no share */
+	struct share_disks disks;
+	int64_t stored; /* the bytes of its replicas before the plan */
+
+	/* Set by shares_fit_brokers or shares_fit_dirs. */
+	double weight;   /* shares are in proportion to this */
+	double most;     /* the largest part of the whole that it may have; 1: no limit */
+	bool is_stopped; /* its disks keep its share of the bytes below the others' */
+};
+
+/* The sums of some partitions. */
+struct shares;
+
+struct share_disks share_disks_of_broker(const struct plan_facts *fa, const struct broker *br);
+struct share_disks share_disks_of_dir(
+	const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir);
+
+/*
+ * Brokers have equal shares of the `bytes` that they must store. If their disks are unequal, a
+ * share stops where its broker would be over half full, and fuller than the fullest broker is
+ * today.
+ */
+void shares_fit_brokers(struct share_node *nodes, int n, int64_t bytes);
+/* Log dirs have equal shares. If their disks are unequal, the shares make them equally full. */
+void shares_fit_dirs(struct share_node *nodes, int n, int64_t bytes);
+
+/* Borrows the nodes. */
+struct shares *shares_new(const struct share_node *nodes, int n);
+void shares_free(struct shares **pp);
+/*
+ * Adds a partition whose replicas each weigh `weight`; a negative weight takes it back. `list` has
+ * the node of each replica. In a balance, each replica may move if the rack spread gets no worse.
+ * Otherwise only the SHARE_UNPLACED replicas are free, and go to the best racks.
+ */
+void shares_add(struct shares *sh, int64_t weight, const int *list, int n, bool is_balance);
+/* Writes the share of each node to `out`. */
+void shares_divide(const struct shares *sh, double *out);
+void shares_clear(struct shares *sh);
+/* The same without racks, for leaders. */
+void shares_divide_evenly(const struct share_node *nodes, int n, int64_t total, double *out);
+
+#endif
