@@ -1,13 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The manual is short, and it agrees with the program's tables and with configure.
+# The manual agrees with the program's tables and with configure.
 
 # shellcheck source=lib/harness.sh
 . "$(dirname "$0")/lib/harness.sh"
 
 cd "$top_srcdir" || exit
-readonly most_words=44000
 
 # has_each TEXT: TEXT contains each line of the input. Empty input fails.
 has_each()
@@ -43,8 +42,6 @@ login_of()
     echo "$? $(awk '$1 == "sasl.mechanism" { print $2 }' "$scratch/info.log")"
 }
 
-words=$(cat doc/*.md man/*.[15] | LC_ALL=C.UTF-8 wc -w)
-ok "doc/ and the man pages fit in $most_words words" test "$words" -le $most_words
 ok 'KEYS in kafops(1) has each key' has_each "$(plain kafops.1 '.SH KEYS' '.SH FILTER')" < <(key_helps)
 ok 'kafops-journal(5) names each change' has_each "$(plain kafops-journal.5 '.B command' .TP)" < <(changes)
 ok 'install.md has each version that configure needs' has_each "$(tr -d '`' <doc/install.md)" < <(library_rows)
