@@ -4,7 +4,8 @@
  * partitions as one broker sees them.
  *
  * Every request says AllowAutoTopicCreation=false: asking never makes a topic.
- * Versions 0 to 3 can't say so and have no codec (wire/apis.def).
+ * Versions 0 to 3 can't say so and have no codec (wire/apis.def). Brokers up to 2.7 ignore the field
+ * for internal topics, so versions below 10 omit those names.
  * Things to know (KafkaApis.handleTopicMetadataRequest):
  *  - brokers that are down are missing from `brokers`, `replicas` still names them;
  *  - `controller` is a random living broker when the controller is a KRaft one (migration);

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "core/cluster/types/ids.h"
 #include "wire/pass.h"
 
 enum { BROKERS, TOPICS, PARTITIONS, IDS };
@@ -14,14 +15,29 @@ enum {
 	PARTITION_CLASSIC = 2 + 4 + 4 + 4 + 4, PARTITION_COMPACT = 2 + 4 + 4 + 4 + 1 + 1 + 1 + 1
 };
 
+/*
+ * Up to Kafka 2.7, a request that names a missing internal topic creates it, whatever
+ * AllowAutoTopicCreation says (KafkaApis.getTopicMetadata). Version 10 came with Kafka 2.8.
+ */
+static bool may_name(int16_t version, const char *topic)
+{
+	return version >= 10 || !topic_is_internal(topic);
+}
+
 static void encode(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n, bool with_rights)
 {
+	size_t n_named = 0;
+
 	assert(version >= 4);
+	for (size_t i = 0; topics && i < n; i++)
+		n_named += may_name(version, topics[i]);
 	if (topics)
-		wire_put_count(wr, n, "topics");
+		wire_put_count(wr, n_named, "topics");
 	else
 		wire_put_null_array(wr);
 	for (size_t i = 0; topics && i < n; i++) {
+		if (!may_name(version, topics[i]))
+			continue;
 		if (version >= 10)
 			wire_put_uuid(wr, NULL);
 		wire_put_string(wr, topics[i], "topic");

@@ -510,6 +510,14 @@ static bool needs_first_past(const struct next_step *ns, const struct consumer_g
 		(needs_of_group(ns->needs, gr->name) & NEED_PAST);
 }
 
+/* librdkafka names the topic in Metadata. Up to Kafka 2.7, that recreates it after a deletion. */
+static bool may_read_tails(const struct cluster *cl)
+{
+	const struct topic *offsets = cluster_topic_find(cl, OFFSETS_TOPIC);
+
+	return offsets && !offsets->deleting;
+}
+
 static struct traffic_step *query_tails(struct next_step ns, size_t limit,
 	bool (*is_due)(const struct next_step *, const struct consumer_group *))
 {
@@ -524,7 +532,7 @@ static struct traffic_step *query_tails(struct next_step ns, size_t limit,
 				(struct traffic_subject){ live_leader(home), TRAFFIC_PAST,
 					.name = gr->name, .partition = home->id });
 	}
-	if (limit > 0 && ns.step->n > limit)
+	if (!may_read_tails(ns.cl) || (limit > 0 && ns.step->n > limit))
 		ns.step->n = 0;
 	return step_end(&ns);
 }
@@ -550,7 +558,7 @@ struct traffic_step *round_first_past(
 
 bool round_expects_tails(const struct cluster *cl, const struct need_list *needs)
 {
-	return needs_have(needs, NEED_PAST) && cluster_topic_find(cl, OFFSETS_TOPIC);
+	return needs_have(needs, NEED_PAST) && may_read_tails(cl);
 }
 
 bool round_expects_records(

@@ -102,27 +102,51 @@ static bool is_newer(const struct cache_view *a, const struct cache_view *b)
 	return a->shape == b->shape && b->epochs >= 0 && a->epochs > b->epochs;
 }
 
+/* A request to Kafka 2.7 or older omits internal topics (wire/metadata.h). It has no topic ids. */
+static bool can_be_named(const struct md_topic *mt)
+{
+	static const uint8_t no_id[MD_UUID_BYTES];
+
+	return !topic_is_internal(mt->name) || memcmp(mt->id, no_id, sizeof(no_id)) != 0;
+}
+
+/* A topic with a short ISR, or NULL. Prefers one that can be named. */
+static const struct md_topic *find_faulty(const struct metadata *md)
+{
+	const struct md_topic *faulty = NULL;
+
+	for (uint32_t i = 0; i < md->n_topics; i++) {
+		if (lagging_in_topic(&md->topics[i]) == 0)
+			continue;
+		faulty = &md->topics[i];
+		if (can_be_named(faulty))
+			break;
+	}
+	return faulty;
+}
+
 /* A topic with a short ISR is always among them, so that no other source can hide the fault. */
 static void choose_sample(struct source_check *source, const struct metadata *md)
 {
 	const char *names[POLL_SUBJECTS_MAX];
+	const struct md_topic *faulty = find_faulty(md);
 	uint32_t step = sample_step(md), room = SAMPLE_PARTITIONS;
-	uint32_t faulty = 0;
-	size_t n = 0;
+	size_t n_chosen = 0, n_named = 0;
 
-	while (faulty < md->n_topics && lagging_in_topic(&md->topics[faulty]) == 0)
-		faulty++;
 	for (uint32_t i = 0; i < md->n_topics; i++) {
-		bool fits = n + 1 < POLL_SUBJECTS_MAX && md->topics[i].n_partitions <= room;
+		const struct md_topic *mt = &md->topics[i];
+		bool fits = n_chosen + 1 < POLL_SUBJECTS_MAX && mt->n_partitions <= room;
 
-		if (i != faulty && (i % step != 0 || !fits))
+		if (mt != faulty && (i % step != 0 || !fits))
 			continue;
 		if (fits)
-			room -= md->topics[i].n_partitions;
-		names[n++] = md->topics[i].name;
+			room -= mt->n_partitions;
+		n_chosen++;
+		if (can_be_named(mt))
+			names[n_named++] = mt->name;
 	}
-	poll_subjects_fill_topics(&source->sample, names, n);
-	source->compares_all = n == md->n_topics;
+	poll_subjects_fill_topics(&source->sample, names, n_named);
+	source->compares_all = n_chosen == md->n_topics || (faulty && !can_be_named(faulty));
 }
 
 const struct poll_subjects *schedule_sample(const struct schedule *sched)

@@ -7,7 +7,7 @@ from kafka_wire import (array, compact_array, compact_ids, compact_text, ids, pa
                         take_count, take_text, text)
 
 from . import errors
-from .state import Log
+from .state import OFFSETS_TOPIC, Log
 
 TAILS_VERSION = 4  # of Metadata; only librdkafka sends it
 PARTITIONS_PER_PAGE = 2
@@ -23,6 +23,7 @@ def metadata(request):
     count = take(request.body, "i")
     names = [take_text(request.body) for _ in range(count)]
     request.begin("metadata", "all" if count < 0 else "named")
+    log_internal_topics(request, names)
     cluster = request.cluster
     brokers = [pack("i", number) + text(host) + pack("i", port) + text(rack)
                for number, host, port, rack in listed_brokers(request)]
@@ -33,6 +34,13 @@ def metadata(request):
         topics.append(pack("h", error) + text(name) + b"\0" + array(entries))
     return (pack("i", 0) + array(brokers) + text(cluster.id) + pack("i", named_controller(cluster))
             + array(topics))
+
+
+def log_internal_topics(request, names):
+    """Up to Kafka 2.7, this request creates a missing internal topic, although it forbids auto-creation."""
+    for name in names:
+        if name in (OFFSETS_TOPIC, "__transaction_state"):
+            request.log("may-create", name)
 
 
 def metadata_with_ids(request):

@@ -73,6 +73,14 @@ static void the_first_tails_begin_right_after_the_commits(void **unused)
 	assert_int_equal(fl->trips_before_tails, 0);
 }
 
+static void no_tail_is_read_while_its_topic_is_being_deleted(void **unused)
+{
+	fall_behind(1000);
+	fixture_children(fl->fx, "/admin/delete_topics", (const char *[]){ OFFSETS_TOPIC, NULL });
+	flow_round(fl);
+	assert_int_equal(fl->trips_before_tails, 0);
+}
+
 static void an_age_in_the_middle_of_a_log_takes_six_more_round_trips(void **unused)
 {
 	flow_pass(fl, 2000);
@@ -358,6 +366,7 @@ UNIT_MAIN()
 		TEST(groups_on_one_topic_share_its_requests),
 		TEST(a_group_without_lag_takes_three_round_trips),
 		TEST(the_first_tails_begin_right_after_the_commits),
+		TEST(no_tail_is_read_while_its_topic_is_being_deleted),
 		TEST(an_age_in_the_middle_of_a_log_takes_six_more_round_trips),
 		TEST(the_records_of_a_stopped_group_wait_for_no_age),
 		TEST(the_records_of_a_running_group_wait_for_its_age),
