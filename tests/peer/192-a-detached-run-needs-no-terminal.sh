@@ -27,6 +27,8 @@ brokers_with '{kraft: true, ends_moves: false, apis: {handshake: [0, 1], authent
     brokers: {"1": {}, "2": {}, "3": {}},
     topics: ({plain: 0, full: 0, lost: 0, token: 0} | map_values({partitions: {"0": {size: 50000000}}}))}'
 
+console_start KAFOPS_VIEW= KAFOPS_NO_PANES= --bootstrap-server "$address"
+wait_text HEALTHY
 is '--detach refuses a time limit' "$(detach plain --for 1m)" 2
 is '--detach returns, and closes its output' "$(detach plain --command-config <(
     echo 'security.protocol=SASL_PLAINTEXT'
@@ -36,6 +38,9 @@ is '--detach returns, and closes its output' "$(detach plain --command-config <(
 ok '... and names the process' warns "continues in process $(run_processes) on"
 ok 'the process logs in with settings from a pipe, although the program is gone' poll has_requests 'change order plain=' 1
 is '... which reach no file and no argument' "$(grep -rlas a-secret-word "$XDG_STATE_HOME" "/proc/$(run_processes)/"{cmdline,environ})" ''
+wait_text '0 of 1 done, 1 moving'
+ok 'a console that was open before the run stays on its view' screen_has 'Under-replicated'
+terminals_stop
 interrupt_runs
 ok 'SIGTERM leaves the run resumable' has_state plain interrupted
 must alone reassign --control plain --pause --operate --execute

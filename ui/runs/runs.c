@@ -8,6 +8,8 @@
 #include "view/plans/plan_form.h"
 #include "view/runs/run_report.h"
 
+enum { OPENING_MS = 10000 }; /* after this time, the console has started, even without a cluster */
+
 void runs_init(struct console *co)
 {
 	struct run_ui *ru = mem_zalloc(sizeof(*ru));
@@ -16,7 +18,8 @@ void runs_init(struct console *co)
 	ru->may_open = !co->opt->view;
 	ru->form.lifetime = runs_lifetime_text(co);
 	ru->offered = map_new();
-	ru->last_end = session_now(co->ss);
+	ru->opened_at = session_now(co->ss);
+	ru->last_end = ru->opened_at;
 	co->runs = ru;
 	co->world.facts.run_form = &ru->form;
 }
@@ -304,19 +307,25 @@ static void announce(struct console *co)
 	}
 }
 
-/* The first list shows what an earlier console has left running. */
+/* A console opens on a run that an earlier console has left running. A later run changes no view. */
 static void open_detached(struct console *co)
 {
 	struct run_ui *ru = co->runs;
 	const struct run_entry *entry;
 
+	if (session_now(co->ss).ms - ru->opened_at.ms > OPENING_MS)
+		ru->may_open = false;
 	if (!ru->may_open || !cluster_was_read(session_cluster(co->ss)))
 		return;
-	for (size_t i = 0; (entry = run_entry_open_at(ru->list, i)); i++)
-		if (ru->may_open && entry->is_unseen && entry->held != HELD_BY_NONE) {
+	for (size_t i = 0; (entry = run_entry_open_at(ru->list, i)); i++) {
+		bool is_detached = entry->is_unseen && entry->held != HELD_BY_NONE;
+
+		if (is_detached && entry->run->started_at.ms <= ru->opened_at.ms) {
 			ru->may_open = false;
 			console_open(co, &progress_page, entry->id);
+			return;
 		}
+	}
 }
 
 /* Only the run's process has seen where the replicas are now. */

@@ -10,6 +10,7 @@
 #include "view/runs/run_views.h"
 
 struct run_ui {
+	wall_ms opened_at;  /* the console's start */
 	wall_ms last_end;   /* of a run, or else the console's start */
 	mono_ms sizes_from; /* earlier log dirs may lack the result of that run */
 	const struct run_list *list;
