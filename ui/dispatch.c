@@ -28,6 +28,7 @@ void console_update(struct console *co, const struct changes *ch)
 	co->seen.is_outdated = true;
 	if (co->awaits_journal)
 		console_look_back(co, true);
+	console_change_end_selection(co); /* first, because topics that this console deletes are no news */
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_peek_update(co);

@@ -76,6 +76,11 @@ struct form_edit {
 	int step;         /* of a choice: -1 or 1, and 0 for Space */
 };
 
+/* What a selection can be given to. The selection ends when that job starts. */
+enum selection_job { JOB_OF_CHANGE = 1, JOB_OF_RUN = 2 };
+/* Where the subjects of a job come from. SELECTED_ROWS are those of the focused pane. */
+enum selection_use { NO_SELECTION, SELECTED_TOPICS, SELECTED_ROWS };
+
 typedef void form_edit_fn(struct console *co, struct form_edit edit);
 typedef void console_save_fn(struct console *co, const char *path, bool overwrite);
 /* Why an action can't be used now, or NULL. The text may name actions, as in view/list/advice.h. */
@@ -89,6 +94,7 @@ struct console {
 	struct advice_guide guide;
 	struct choice *marks;            /* topics */
 	struct choice_totals marked;     /* what they hold */
+	unsigned marks_jobs;             /* the bits of enum selection_job that they were given to */
 	char *range_from;                /* the topic where a range begins; NULL: none does */
 	struct previewer *previewer;     /* while a pattern is being typed, else NULL */
 	struct preview preview;          /* its last look */
@@ -258,6 +264,10 @@ void console_select_stuck(struct console *co);
 size_t console_count_selected(const struct console *co); /* rows, or topics in their list */
 /* The selected rows, else the row under the cursor. Valid until the next action. */
 struct row_places console_selection(struct console *co);
+/* Gives the selection to a job that is being prepared. It stays until the job starts. */
+void console_selection_give(struct console *co, enum selection_use use, enum selection_job job);
+/* Ends the selections that the job was given. If it hasn't started, they only stop belonging to it. */
+void console_selection_release(struct console *co, enum selection_job job, bool has_started);
 void console_note_row(struct console *co); /* does nothing while a prompt is open */
 /* Moves the cursor back to the noted row. False: that row or the whole selection has disappeared. */
 bool console_return_to_row(struct console *co);
@@ -274,8 +284,9 @@ void console_pattern_update(struct console *co, const struct changes *ch);
 struct names console_names(const struct console *co);
 const char *console_shortened(struct console *co, const char *text, size_t columns); /* in scratch memory */
 void console_change_begin(struct console *co, struct command *cm, enum action a); /* takes `cm`; its pages name the key of `a` */
-/* The same for a command whose items come from a round. `select` gets the console. */
-void console_change_select(struct console *co, struct command *cm, enum action a, enum select_result (*select)(void *co, struct command **cm));
+/* The same for a command whose items come from a selection, or from a round. `select` may be NULL, and gets the console. */
+void console_change_select(struct console *co, struct command *cm, enum action a, enum selection_use use, enum select_result (*select)(void *co, struct command **cm));
+void console_change_end_selection(struct console *co); /* if the change that uses it has started */
 bool console_change_is_awaited(const struct console *co); /* the user hasn't left its screen, or opened a prompt */
 bool console_change_cancel(struct console *co); /* false: no change is waiting for its check */
 void console_change_go_on(struct console *co);

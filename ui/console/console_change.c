@@ -296,7 +296,7 @@ static void say_unconfirmed(struct console *co, const char *effect)
 }
 
 void console_change_select(struct console *co, struct command *cm, enum action a,
-	enum select_result (*select)(void *co, struct command **cm))
+	enum selection_use use, enum select_result (*select)(void *co, struct command **cm))
 {
 	struct change_order order = { .cm = cm,
 		.select = select,
@@ -311,22 +311,38 @@ void console_change_select(struct console *co, struct command *cm, enum action a
 	if (co->world.op.unconfirmed != NULL) {
 		command_free(&cm);
 		say_unconfirmed(co, NOT_BEGUN);
-	} else if (!operate_begin(&co->world.op, order)) {
+		return;
+	}
+	if (!operate_begin(&co->world.op, order)) {
 		console_say(co, true,
 			"Another change is still being sent. Wait until it is done, or press x to "
 			"stop it.");
 		console_change_page(co);
-	} else if (operate_is_preparing(&co->world.op)) {
+		return;
+	}
+	console_selection_release(co, JOB_OF_CHANGE, false); /* of an abandoned change */
+	if (operate_is_preparing(&co->world.op)) {
+		console_selection_give(co, use, JOB_OF_CHANGE);
 		co->change_from = screens_top(&co->st);
 		console_say(co, false, "Reading the cluster for the check. Esc cancels.");
 	} else if (co->world.op.step == FLOW_CHECKED) {
+		console_selection_give(co, use, JOB_OF_CHANGE);
 		show_check(co);
 	}
 }
 
 void console_change_begin(struct console *co, struct command *cm, enum action a)
 {
-	console_change_select(co, cm, a, NULL);
+	console_change_select(co, cm, a, NO_SELECTION, NULL);
+}
+
+void console_change_end_selection(struct console *co)
+{
+	/* Until a change is checked, the step is that of the previous change. */
+	bool is_checked = co->change_from == NULL;
+
+	if (is_checked && co->world.op.change->step >= CHANGE_SENDING)
+		console_selection_release(co, JOB_OF_CHANGE, true);
 }
 
 bool console_change_is_awaited(const struct console *co)
@@ -404,11 +420,7 @@ static void take_news(struct console *co, enum gate_verdict news)
 
 static void finish(struct console *co, const struct command *cm)
 {
-	for (size_t i = 0; cm->ops->effect == EFFECT_DELETES && i < cm->n_items; i++)
-		if (cm->items[i].state == ITEM_DONE)
-			choice_unmark(co->marks, cm->items[i].topic);
 	console_look_back(co, false);
-	console_marks_count(co);
 	if (command_totals(cm).n[ITEM_DONE] < cm->n_items || !console_is_confirming(co))
 		return;
 	if (co->world.op.change->findings.resets.n > 0) /* the page has the next step */

@@ -154,14 +154,19 @@ static void begin(
 {
 	struct command_facts fa = operate_facts(&co->world.op);
 	struct command *cm = command_new(key->ops);
+	enum selection_use use = NO_SELECTION;
 
-	if (key->on->takes_topics && subject->topic == NULL)
+	if (key->on->takes_topics && subject->topic == NULL) {
 		select_topics(co, cm, subject->parameter);
-	else
+		use = SELECTED_TOPICS;
+	} else {
 		key->ops->select(cm, &fa, subject);
-	if (key->on->takes_partitions)
+	}
+	if (key->on->takes_partitions) {
 		keep_selected_partitions(co, cm);
-	console_change_begin(co, cm, key->action);
+		use = SELECTED_ROWS;
+	}
+	console_change_select(co, cm, key->action, use, NULL);
 }
 
 /* The subject is found again, because its topic may have been deleted while the operator typed. */

@@ -38,18 +38,9 @@ void console_marks_count(struct console *co)
 	bool had_marks = co->marked.topics > 0;
 
 	co->marked = choice_totals(co->marks, session_cluster(co->ss));
-	if (had_marks && co->marked.topics == 0)
+	if (had_marks && co->marked.topics == 0) {
+		co->marks_jobs = 0;
 		show_all_again(co);
-}
-
-/* Topics that this console has requested to delete are no news. */
-static void console_unmark_deleted(struct console *co, const struct command *cm)
-{
-	for (size_t i = 0; cm->ops->effect == EFFECT_DELETES && i < cm->n_items; i++) {
-		const struct command_item *it = &cm->items[i];
-
-		if (it->state != ITEM_PENDING && it->state != ITEM_NOT_SENT && !cluster_topic_find(session_cluster(co->ss), it->topic))
-			choice_unmark(co->marks, it->topic);
 	}
 }
 
@@ -57,8 +48,6 @@ void console_marks_update(struct console *co, const struct changes *ch)
 {
 	size_t gone;
 
-	if ((ch->bits & CHG_TOPICS) && co->world.op.change->step >= CHANGE_SENDING)
-		console_unmark_deleted(co, co->world.op.change->cm);
 	gone = choice_sync(co->marks, session_cluster(co->ss), ch);
 	if (gone > 0)
 		console_say(co, false, "%zu selected topic%s been deleted or recreated, and %s no longer selected.", gone, gone == 1 ? " has" : "s have",

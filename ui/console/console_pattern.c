@@ -39,7 +39,7 @@ static void console_look(struct console *co, int64_t most_ms)
 void console_pattern_open(struct console *co)
 {
 	console_range_drop(co);
-	co->previewer = previewer_new(session_cluster(co->ss), &co->opt->policy);
+	co->previewer = previewer_new(session_cluster(co->ss), &co->opt->policy, co->marks);
 	prompt_open(&co->pr, PROMPT_PATTERN, "");
 	console_look(co, CONSOLE_LOOK_MS);
 }

@@ -68,6 +68,37 @@ struct row_places console_selection(struct console *co)
 	return selection_places(sc->view, screen_key(sc), co->key_ar);
 }
 
+void console_selection_give(struct console *co, enum selection_use use, enum selection_job job)
+{
+	if (use == SELECTED_TOPICS && choice_count(co->marks) > 0)
+		co->marks_jobs |= job;
+	if (use == SELECTED_ROWS && console_count_selected(co) > 0)
+		screens_top(&co->st)->selection_jobs |= job;
+}
+
+static void release_rows(struct screen *sc, enum selection_job job, bool has_started)
+{
+	if (!sc || !(sc->selection_jobs & job))
+		return;
+	sc->selection_jobs &= ~job;
+	if (has_started) {
+		sc->selection_jobs = 0;
+		selection_clear(sc->view);
+	}
+}
+
+void console_selection_release(struct console *co, enum selection_job job, bool has_started)
+{
+	if (has_started && (co->marks_jobs & job)) {
+		choice_clear(co->marks);
+		console_marks_count(co);
+	}
+	co->marks_jobs &= ~job;
+	for (size_t i = 0; i < co->st.n; i++)
+		for (int pane = 0; pane < PANES_MAX; pane++)
+			release_rows(co->st.v[i]->panes[pane], job, has_started);
+}
+
 void console_note_row(struct console *co)
 {
 	if (co->pr.kind != PROMPT_NONE)

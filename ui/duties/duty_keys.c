@@ -49,7 +49,8 @@ static void reset_group(struct console *co, const struct duty *duty)
 	size_t n;
 	const char **topics = duty_topics(duty, &n, co->key_ar);
 
-	console_change_select(co, command_reset_new(&reset, topics, n), ACTION_OPEN, select_resets);
+	console_change_select(
+		co, command_reset_new(&reset, topics, n), ACTION_OPEN, NO_SELECTION, select_resets);
 }
 
 static void plan_factor(struct console *co, const struct duty *duty)

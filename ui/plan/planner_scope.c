@@ -15,6 +15,7 @@ static void take_topics(struct console *co, const char *cursor)
 		names[i] = marks[i].name;
 	strset_fill(&co->planner->form.goal.scope.topics, names, n > 0 ? n : *cursor != '\0');
 	mem_free(&marks);
+	console_selection_give(co, SELECTED_TOPICS, JOB_OF_RUN);
 }
 
 static void take_rows(struct console *co, bool are_replicas)
@@ -26,6 +27,7 @@ static void take_rows(struct console *co, bool are_replicas)
 		replicas[i] = (struct replica_name){ rows.v[i].topic, rows.v[i].partition,
 			are_replicas ? rows.v[i].broker : BROKER_NONE };
 	goal_form_select(&co->planner->form.goal, replicas, rows.n);
+	console_selection_give(co, SELECTED_ROWS, JOB_OF_RUN);
 }
 
 /* `place` is "8" or "8:/data/d1". */

@@ -224,6 +224,7 @@ static void start(struct console *co)
 
 	co->runs->form.run = NULL;
 	if (entry) {
+		console_selection_release(co, JOB_OF_RUN, true);
 		planner_enter(co, false);
 		planner_close(co);
 		if (!caller || !screens_pop_to(&co->st, caller, session_now(co->ss)))

@@ -189,6 +189,8 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 		runs_tie_message(co, owner->id);
 	runs_changed(co);
 	screens_pop(&co->st, session_now(co->ss));
+	if (verdict == GATE_OK && !ru->form.cancels_all && (console_where(co) & IN_SELECTING))
+		console_select_none(co);
 	return true;
 }
 

@@ -15,6 +15,7 @@ struct configs_ui {
 	enum action action;
 	struct choice_mark *topics;
 	size_t n_topics;
+	enum selection_use use;
 	const char *setting; /* of the row; NULL: the operator types it */
 	char help[160];      /* of the question about the retention */
 };
@@ -36,7 +37,7 @@ static bool take_edits(struct console *co, const char *added, const char *delete
 		if (subject.topic)
 			command_add_edits(cm, cl, &subject, edits);
 	}
-	console_change_begin(co, cm, ui->action);
+	console_change_select(co, cm, ui->action, ui->use, NULL);
 	return true;
 }
 
@@ -102,6 +103,10 @@ static void find_topics(struct console *co, struct configs_ui *ui)
 		add_topic(ui, rows.v[i].topic, rows.n == 1);
 	if (n_marks == 0 && sc->type != &dir_replica_list && *name)
 		add_topic(ui, name, true);
+	if (n_marks > 0)
+		ui->use = SELECTED_TOPICS;
+	if (rows.n > 0)
+		ui->use = SELECTED_ROWS;
 	mem_free(&marks);
 }
 

@@ -106,8 +106,10 @@ static void begin(struct console *co)
 	for (size_t i = 0; i < n_parts; i++)
 		if (is_in_scope(ui, &gr->parts[i]))
 			topics[n++] = gr->parts[i].log->topic;
-	console_change_select(
-		co, command_reset_new(&ui->reset, topics, n), ui->action, select_items);
+	bool takes_rows = ui->action == ACTION_RESET_OFFSETS && ui->rows.n > 0;
+
+	console_change_select(co, command_reset_new(&ui->reset, topics, n), ui->action,
+		takes_rows ? SELECTED_ROWS : NO_SELECTION, select_items);
 }
 
 void console_ask_isolation(

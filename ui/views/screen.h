@@ -38,6 +38,7 @@ struct screen {
 	wall_ms frozen_at;
 	struct rect rect;        /* all zero: not shown. The first of several lines is the rule */
 	struct pane_lines lines; /* that it wants; they stay while it is paused */
+	unsigned selection_jobs; /* the bits of enum selection_job that its selected rows were given to */
 	int table_y;             /* the line of the column titles in `rect`, as last painted */
 
 	/* Only in a screen of the stack. */

@@ -42,7 +42,8 @@ struct preview {
 	char prepared[PREVIEW_PREPARED_MAX]; /* what is matched (core/pattern/pattern); "" where it is longer, or bad */
 	size_t n_topics, n_looked;  /* names there are; looked at */
 	size_t n_match;             /* names that match, struck out or not */
-	struct choice_totals takes; /* those that would be marked */
+	struct choice_totals takes; /* the selection after Enter: the matches, and what was selected before. Empty without a match */
+	size_t n_before;            /* of `takes`: selected before, and no match */
 	struct choice_tally struck; /* those that a deletion leaves out */
 	const char *first[PREVIEW_FIRST]; /* of those that would be marked; borrowed until the next update */
 	size_t n_first;
@@ -54,8 +55,8 @@ struct preview {
 	char hint[PREVIEW_HINT_MAX]; /* one sentence: a name that takes more as a pattern, a pattern that needs ".*", a "*" that was meant as ".*"; "" none */
 };
 
-/* `cl` and `po` are borrowed until previewer_free. */
-struct previewer *previewer_new(const struct cluster *cl, const struct policy *po);
+/* `before` is the present selection, and may be NULL. All three are borrowed until previewer_free. */
+struct previewer *previewer_new(const struct cluster *cl, const struct policy *po, const struct choice *before);
 void previewer_free(struct previewer **pp);
 /* Takes what changed (NULL: anything may have). True when a look may find otherwise now. With every change, before the next look. */
 bool previewer_update(struct previewer *pv, const struct changes *changes);

@@ -22,11 +22,13 @@ struct preview_entry {
 	uint8_t why;         /* enum choice_why, were it not protected */
 	uint8_t protection;  /* enum protection; looked up once, when the name first matches what is typed */
 	bool is_whole;
+	bool is_selected;
 };
 
 struct previewer {
 	const struct cluster *cl;
 	const struct policy *po;
+	const struct choice *before;
 	struct arena *names;
 	struct preview_entry *v;     /* by name, as in the cluster; NULL before the first load */
 	size_t n;
@@ -36,12 +38,13 @@ struct previewer {
 	bool is_whole;       /* that look went to the end */
 };
 
-struct previewer *previewer_new(const struct cluster *cl, const struct policy *po)
+struct previewer *previewer_new(const struct cluster *cl, const struct policy *po, const struct choice *before)
 {
 	struct previewer *pv = mem_zalloc(sizeof(*pv));
 
 	pv->cl = cl;
 	pv->po = po;
+	pv->before = before;
 	return pv;
 }
 
@@ -67,6 +70,7 @@ static void fill(const struct previewer *pv, struct preview_entry *en, const str
 	for (size_t i = 0; i < tp->n_parts; i++)
 		en->replicas += tp->parts[i].n_replicas;
 	en->bytes = tp->size_bytes;
+	en->is_selected = pv->before != NULL && choice_has(pv->before, tp);
 	/* Where all were found nothing needs looking up. */
 	en->is_whole = tp->node.know == KNOW_PRESENT && pv->cl->n_disks > 0 &&
 		       (tp->n_sized == en->replicas || cluster_size_is_whole(pv->cl, tp));
@@ -101,7 +105,7 @@ static void load(struct previewer *pv)
 	arena_free(&pv->names);
 	mem_free(&pv->v);
 	mem_free(&pv->hits);
-	*pv = (struct previewer){ .cl = pv->cl, .po = pv->po, .names = names, .v = v, .n = n, .gen = pv->cl->topics_gen };
+	*pv = (struct previewer){ .cl = pv->cl, .po = pv->po, .before = pv->before, .names = names, .v = v, .n = n, .gen = pv->cl->topics_gen };
 	pv->hits = mem_array(n + 1, sizeof(*pv->hits));
 }
 
@@ -269,13 +273,8 @@ static void set_hint(const struct previewer *pv, const char *prepared, const str
 
 static void take(struct previewer *pv, size_t i, struct preview *out)
 {
-	struct preview_entry *en = &pv->v[i];
-	enum choice_why why = why_not(pv, en);
+	const struct preview_entry *en = &pv->v[i];
 
-	if (why != CHOICE_OK)
-		choice_tally_strike(&out->struck, why, en->name);
-	if (why == CHOICE_UNREAD)
-		return;
 	if (out->n_first < PREVIEW_FIRST)
 		out->first[out->n_first++] = en->name;
 	out->takes.topics++;
@@ -284,6 +283,26 @@ static void take(struct previewer *pv, size_t i, struct preview *out)
 	out->takes.bytes += en->bytes;
 	out->takes.is_whole = out->takes.is_whole && en->is_whole;
 	pv->hits[pv->n_hits++] = (uint32_t)i;
+}
+
+static void take_match(struct previewer *pv, size_t i, struct preview *out)
+{
+	struct preview_entry *en = &pv->v[i];
+	enum choice_why why = why_not(pv, en);
+
+	if (why != CHOICE_OK)
+		choice_tally_strike(&out->struck, why, en->name);
+	if (why != CHOICE_UNREAD)
+		take(pv, i, out);
+}
+
+/* Without a match, Enter selects nothing, and the preview must say so. */
+static void take_nothing(struct previewer *pv, struct preview *out)
+{
+	out->takes = (struct choice_totals){ .is_whole = true };
+	out->n_before = 0;
+	out->n_first = 0;
+	pv->n_hits = 0;
 }
 
 static void note_literal(struct literal *li, const char *prepared, const char *name)
@@ -382,13 +401,19 @@ static void walk(struct previewer *pv, struct pattern *pn, bool (*is_late)(void 
 			out->is_too_complex = true;
 			return;
 		}
+		if (found == PATTERN_NO && pv->v[out->n_looked].is_selected) {
+			take(pv, out->n_looked, out);
+			out->n_before++;
+		}
 		if (found == PATTERN_NO)
 			continue;
 		out->n_match++;
 		if (plain)
 			note_literal(&li, prepared, name);
-		take(pv, out->n_looked, out);
+		take_match(pv, out->n_looked, out);
 	}
+	if (out->takes.topics == out->n_before)
+		take_nothing(pv, out);
 	pv->is_whole = true;
 	set_names(pv, out);
 	hint_star(pv, prepared, is_late, ctx, out);

@@ -39,7 +39,11 @@ static void put_amount(const struct preview *pr, struct strbuf *sb)
 
 	share_text(topics, pr->takes.topics, pr->n_topics);
 	share_text(parts, pr->takes.partitions, pr->cluster_partitions);
-	strbuf_printf(sb, " (%s of all), %s partition%s (%s), %s", topics, UNITS_COUNT((int64_t)pr->takes.partitions),
+	if (pr->n_before > 0)
+		strbuf_printf(sb, " (%s selected before)", UNITS_COUNT((int64_t)pr->n_before));
+	else
+		strbuf_printf(sb, " (%s of all)", topics);
+	strbuf_printf(sb, ", %s partition%s (%s), %s", UNITS_COUNT((int64_t)pr->takes.partitions),
 		pr->takes.partitions == 1 ? "" : "s", parts, UNITS_BYTES_SO_FAR(pr->takes.bytes, pr->takes.is_whole));
 }
 

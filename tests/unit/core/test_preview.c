@@ -32,7 +32,7 @@ static struct bench *bench_new(const char *tree)
 	be->fx = fixture_new();
 	fixture_load_text(be->fx, tree);
 	policy_init(&be->po);
-	be->pv = previewer_new(fixture_cluster(be->fx), &be->po);
+	be->pv = previewer_new(fixture_cluster(be->fx), &be->po, NULL);
 	be->late_after = SIZE_MAX;
 	return be;
 }
