@@ -307,7 +307,7 @@ static void announce(struct console *co)
 	}
 }
 
-/* A console opens on a run that an earlier console has left running. A later run changes no view. */
+/* A console opens on a run that was left running. A later run changes no view. */
 static void open_detached(struct console *co)
 {
 	struct run_ui *ru = co->runs;
