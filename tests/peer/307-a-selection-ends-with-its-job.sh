@@ -4,7 +4,8 @@
 . "$(dirname "$0")/lib.sh"
 
 select_topics() { keys 2 '*' "$1" Enter && wait_text -E "$2 topics? selected"; }
-has_no_selection() { screen_lacks -E '(topic|partition|replica|move)s? selected'; }
+# A message can cover the count, so this also looks for the rows' stars.
+has_no_selection() { screen_lacks -E '^>?\*|(topic|partition)s? selected'; }
 has_changed() { poll has_requests "change $1" 1; }
 
 brokers_with 'def topic: {partitions: ({"0": 0, "1": 0} | map_values({replicas: [1, 2], leader: 2}))};
@@ -57,7 +58,8 @@ ok '... and so does a reset of offsets' has_no_selection
 select_topics old.b 1
 keys R && wait_text '[Goal]' && keys 2
 ok 'the selection stays while you plan' screen_has '1 topic selected'
-echo '{"partitions":[{"topic":"old.b","partition":0,"replicas":[3,2]}]}' >"$scratch/move.json"
+# The move never ends, because the leader is not in its target.
+echo '{"partitions":[{"topic":"old.b","partition":0,"replicas":[3,1]}]}' >"$scratch/move.json"
 keys ":plan $scratch/move.json" Enter && wait_text '1 partition changes' && keys c 1MB && confirm_run
 has_changed 'order old.b=' && keys 2
 ok '... and ends when the run starts' has_no_selection
