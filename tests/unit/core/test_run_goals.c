@@ -161,6 +161,59 @@ static void a_factor_that_goes_back_is_a_warning(void **state)
 	assert_string_equal(make("demote 1"), "");
 }
 
+static void move_by_hand_to(int32_t broker)
+{
+	struct plan_entry entry = { .topic = "t",
+		.partition = 0,
+		.replicas = (int32_t[]){ 1, broker },
+		.n_replicas = 2 };
+
+	fixture_plan_broker(fp, broker);
+	cl = fixture_plan_apply(fp);
+	plan = plan_new();
+	plan_set(plan, &entry);
+	carry_out(NULL);
+}
+
+static void a_higher_factor_does_not_undo_a_balance(void **state)
+{
+	fixture_plan_broker(fp, 4);
+	carry_out("add 4");
+	assert_string_equal(make("replication-factor 4"), "");
+}
+
+static void a_higher_factor_does_not_undo_a_move_by_hand(void **state)
+{
+	move_by_hand_to(4);
+	assert_string_equal(make("replication-factor 4"), "");
+	assert_warns("replace 4=2", "for 1 partition");
+}
+
+static void a_balance_does_not_undo_a_higher_factor(void **state)
+{
+	carry_out("replication-factor 3 --to 1,2,3");
+	fixture_plan_broker(fp, 4);
+	fixture_plan_broker(fp, 5);
+	assert_string_equal(make("add 4,5"), "");
+	assert_true(plan->n > 0);
+}
+
+static void the_advice_to_exclude_topics_can_be_followed(void **state)
+{
+	carry_out("replication-factor 3");
+	assert_null(strstr(make("replication-factor 2"), "exclude")); /* no topic would be left */
+	fixture_plan_topic(fp, "u", "1,2,3", 10);
+	assert_warns("replication-factor 2", "--exclude-topic t");
+}
+
+static void the_advice_for_many_topics_has_no_placeholder(void **state)
+{
+	fixture_plan_fill(fp, 9, 1, 2, 10);
+	carry_out("replication-factor 3");
+	fixture_plan_topic(fp, "u", "1,2,3", 10);
+	assert_warns("replication-factor 2", "10 topics as they are, exclude them with");
+}
+
 static void a_finished_balance_says_whether_it_is_met(void **state)
 {
 	bool is_balanced = true;
@@ -227,6 +280,11 @@ UNIT_MAIN()
 		TEST(a_balance_that_refills_a_log_dir_is_a_warning),
 		TEST(a_topic_that_was_moved_can_be_excluded),
 		TEST(a_factor_that_goes_back_is_a_warning),
+		TEST(a_higher_factor_does_not_undo_a_balance),
+		TEST(a_higher_factor_does_not_undo_a_move_by_hand),
+		TEST(a_balance_does_not_undo_a_higher_factor),
+		TEST(the_advice_to_exclude_topics_can_be_followed),
+		TEST(the_advice_for_many_topics_has_no_placeholder),
 		TEST(a_finished_balance_says_whether_it_is_met),
 		TEST(small_partitions_that_follow_large_ones_say_so),
 		TEST(only_small_partitions_start_together_before_writes_are_measured),

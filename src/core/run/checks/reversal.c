@@ -163,26 +163,30 @@ static void check_relief(struct reversal *rv, struct relief relief)
 
 /* ---- partitions ---- */
 
-/* `goal` is the run's. NULL: the operator has chosen each replica. */
-static bool takes_back(
-	const struct run_part *part, const struct goal *goal, const struct plan_entry *entry)
+static bool drops_replica(const struct plan_entry *before, const struct plan_entry *after)
+{
+	for (size_t i = 0; i < before->n_replicas; i++)
+		if (!plan_entry_has(after, before->replicas[i]))
+			return true;
+	return false;
+}
+
+/* A further replica on a broker that the run has left moves nothing back. */
+static bool takes_back(const struct run_part *part, const struct plan_entry *entry)
 {
 	const struct plan_entry *old = &part->original, *now = &part->target;
 
 	for (size_t i = 0; i < old->n_replicas; i++) {
 		int32_t id = old->replicas[i];
-		const char *dir = plan_dir_on(entry, id);
+		const char *dir = plan_dir_on(entry, id), *dir_now = plan_dir_on(now, id);
+		bool has_broker_again = plan_entry_has(entry, id) && !plan_entry_has(now, id);
+		bool has_old_dir = dir && str_same(dir, plan_dir(old, i));
 
-		if ((plan_entry_has(entry, id) && !plan_entry_has(now, id)) ||
-			(dir && str_same(dir, plan_dir(old, i)) && plan_dir_on(now, id) &&
-				!str_same(dir, plan_dir_on(now, id))))
+		if (has_broker_again && drops_replica(now, entry))
+			return true;
+		if (has_old_dir && dir_now && !str_same(dir, dir_now))
 			return true;
 	}
-	for (size_t i = 0; i < now->n_replicas; i++)
-		if (!plan_entry_has(old, now->replicas[i]) &&
-			!plan_entry_has(entry, now->replicas[i]) &&
-			(!goal || goal_names_target(goal, now->replicas[i])))
-			return true;
 	return (now->n_replicas - old->n_replicas) * (entry->n_replicas - now->n_replicas) < 0 ||
 		(first_of(entry) == first_of(old) && first_of(old) != first_of(now));
 }
@@ -198,6 +202,25 @@ static bool leaves_targets(
 	return false;
 }
 
+/* Excluding the run's topics leaves the goal something to plan. */
+static bool covers_other_topic(const struct reversal *rv)
+{
+	const struct goal *goal = rv->goal;
+	const struct cluster *cl = rv->fa->cl;
+
+	for (size_t i = 0; i < goal->n_replicas; i++)
+		if (!run_find_topic(rv->run, goal->replicas[i].topic))
+			return true;
+	for (size_t i = 0; goal->n_replicas == 0 && i < cl->n_topics; i++) {
+		const char *topic = cl->topics[i]->name;
+		bool is_selected = !goal->topics || strset_has(goal->topics, topic);
+
+		if (is_selected && !run_find_topic(rv->run, topic))
+			return true;
+	}
+	return false;
+}
+
 /* Names all topics of the run, because the next plan could choose any other of them. */
 static const char *topic_advice(const struct reversal *rv)
 {
@@ -207,21 +230,27 @@ static const char *topic_advice(const struct reversal *rv)
 	SCOPED_STRBUF(quoted);
 	size_t n = 0;
 
+	if (!covers_other_topic(rv))
+		return "";
 	for (size_t i = 0; i < rv->run->n_parts; i++) {
 		const char *topic = parts[i].target.topic;
 
 		if (i > 0 && str_same(topic, parts[i - 1].target.topic))
 			continue;
-		if (++n > NAMED_TOPICS_MAX)
-			return "PATTERN";
-		pattern = pattern ? arena_printf(ar, "%s,%s", pattern, topic) : topic;
+		if (++n <= NAMED_TOPICS_MAX)
+			pattern = pattern ? arena_printf(ar, "%s,%s", pattern, topic) : topic;
 	}
-	if (rv->fa->is_in_form)
-		return pattern;
+	if (n > NAMED_TOPICS_MAX)
+		return arena_printf(ar, " To leave that run's %s as they are, exclude them %s.",
+			str_counted(ar, n, "topic"),
+			plan_term(rv->fa, "with --exclude-topic", "in the field Except"));
 	strbuf_put_shell(&quoted, pattern);
-	return strbuf_to_arena(&quoted, ar);
+	return arena_printf(ar, " To leave that run's topics as they are, %s %s",
+		plan_term(rv->fa, "plan with --exclude-topic", "set Except to"),
+		rv->fa->is_in_form ? pattern : quoted.s);
 }
 
+/* `goal` is the run's. NULL: the operator has chosen each replica. */
 static void check_partitions(struct reversal *rv, const struct goal *goal)
 {
 	struct plan *plan = rv->plan;
@@ -242,16 +271,12 @@ static void check_partitions(struct reversal *rv, const struct goal *goal)
 		if (goal && goal->kind == GOAL_TO && !goal->had_replicas)
 			n += leaves_targets(rv->run, goal, entry);
 		else
-			n += part && takes_back(part, goal, entry);
+			n += part && takes_back(part, entry);
 	}
 	if (n > 0)
 		warn(rv, BROKER_NONE,
-			arena_printf(plan->ar,
-				"This plan undoes run %s for %s. To leave that run's topics as "
-				"they are, %s %s",
-				rv->run->id, str_counted(plan->ar, n, "partition"),
-				plan_term(rv->fa, "plan with --exclude-topic", "set Except to"),
-				topic_advice(rv)));
+			arena_printf(plan->ar, "This plan undoes run %s for %s.%s", rv->run->id,
+				str_counted(plan->ar, n, "partition"), topic_advice(rv)));
 }
 
 static void check_run(struct reversal *rv)
