@@ -35,9 +35,9 @@ struct shares {
 
 void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final);
 void shares_fini(struct shares *sh);
-void shares_add(struct shares *sh, struct share_copy copy);
+void shares_add_copy(struct shares *sh, struct share_copy copy);
 /* Fills in `brokers`, so that no broker sends or receives more than its limit. */
-void shares_divide(struct shares *sh);
+void shares_divide_rate(struct shares *sh);
 enum share_limit { SHARE_ADMITTED, SHARE_WRITES, SHARE_FETCHES };
 /* Keeps the copies from index `first` on only if each rate is enough for them. */
 enum share_limit shares_admit(struct shares *sh, size_t first);

@@ -27,7 +27,7 @@ void shares_fini(struct shares *sh)
 	mem_free(&sh->brokers);
 }
 
-void shares_add(struct shares *sh, struct share_copy copy)
+void shares_add_copy(struct shares *sh, struct share_copy copy)
 {
 	*array_push(sh->copies, sh->n, sh->cap) = copy;
 }
@@ -62,7 +62,7 @@ static void add_demands(struct shares *sh)
 	mem_free(&n_unseen);
 }
 
-void shares_divide(struct shares *sh)
+void shares_divide_rate(struct shares *sh)
 {
 	struct broker_share *brokers = memset(sh->brokers, 0, sh->n_brokers * sizeof(*brokers));
 
@@ -123,11 +123,11 @@ enum share_limit shares_admit(struct shares *sh, size_t first)
 	size_t n = sh->n;
 
 	sh->n = first;
-	shares_divide(sh);
+	shares_divide_rate(sh);
 	struct broker_share *before = mem_dup(sh->brokers, sh->n_brokers * sizeof(*before));
 
 	sh->n = n;
-	shares_divide(sh);
+	shares_divide_rate(sh);
 	for (size_t i = 0; !limit && i < sh->n_brokers; i++)
 		limit = limit_of(sh->limits[i].out, &before[i], &sh->brokers[i]);
 	if (limit)

@@ -127,13 +127,13 @@ static void damage_is_named(void **state)
 
 static void copy(size_t leader, size_t target)
 {
-	shares_add(&sh, (struct share_copy){ leader, target, .writes = 0 });
-	shares_divide(&sh);
+	shares_add_copy(&sh, (struct share_copy){ leader, target, .writes = 0 });
+	shares_divide_rate(&sh);
 }
 
 static bool admits(size_t leader, size_t target, int64_t writes)
 {
-	shares_add(&sh, (struct share_copy){ leader, target, .writes = writes });
+	shares_add_copy(&sh, (struct share_copy){ leader, target, .writes = writes });
 	return shares_admit(&sh, sh.n - 1) == SHARE_ADMITTED;
 }
 
@@ -153,7 +153,7 @@ static void many_leaders_allow_the_whole_rate_unless_it_is_final(void **state)
 		copy(i / 3, 5 + i % 3);
 	assert_int_equal(sh.brokers[5].rate, 1200);
 	sh.is_final = true;
-	shares_divide(&sh);
+	shares_divide_rate(&sh);
 	assert_int_equal(sh.brokers[5].rate, 400);
 }
 
@@ -165,14 +165,14 @@ static void a_copy_that_may_end_unseen_leaves_its_share_to_the_other_leaders(voi
 	copy(2, 6);
 	assert_int_equal(sh.brokers[5].rate, 1200);
 	sh.copies[2].may_end_unseen = true;
-	shares_divide(&sh);
+	shares_divide_rate(&sh);
 	assert_int_equal(sh.brokers[5].rate, 800);
 	assert_int_equal(sh.brokers[6].rate, 800);
 }
 
 static enum share_limit limit_for(size_t leader, size_t target, int64_t fetch)
 {
-	shares_add(&sh, (struct share_copy){ leader, target, .fetch = fetch });
+	shares_add_copy(&sh, (struct share_copy){ leader, target, .fetch = fetch });
 	return shares_admit(&sh, sh.n - 1);
 }
 

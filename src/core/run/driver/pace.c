@@ -155,7 +155,7 @@ static int64_t lowest_useful(struct driver *dr)
 	double lowest = 0;
 
 	schedule_shares(dr, &sh, false);
-	shares_divide(&sh);
+	shares_divide_rate(&sh);
 	for (const struct broker_share *br = sh.brokers; br < sh.brokers + sh.n_brokers; br++) {
 		double need = PROGRESS * br->writes_in + (double)br->n_in * THROTTLE_FLOOR;
 

@@ -591,8 +591,8 @@ void rates_reconcile(struct driver *dr, struct command *cm)
 	/* The rates must hold before and after the next partitions start. */
 	schedule_shares(dr, &sh, true);
 	schedule_shares(dr, &sent, false);
-	shares_divide(&sh);
-	shares_divide(&sent);
+	shares_divide_rate(&sh);
+	shares_divide_rate(&sent);
 	for (size_t i = 0; i < sh.n_brokers; i++)
 		if (sent.brokers[i].rate && sent.brokers[i].rate < sh.brokers[i].rate)
 			sh.brokers[i].rate = sent.brokers[i].rate;

@@ -95,7 +95,7 @@ static void add_shares(const struct driver *dr, struct shares *sh, const struct 
 		copy.fetch = broker_fetch_bytes(cluster_broker_find(cl, id));
 		if (task->part->bytes >= 0 && task->part->bytes < copy.fetch)
 			copy.fetch = task->part->bytes;
-		shares_add(sh, copy);
+		shares_add_copy(sh, copy);
 	}
 }
 
