@@ -135,6 +135,25 @@ defaults_of 2 min.insync.replicas=3
 elected >/dev/null
 ok 'an election warns of a min ISR that stops producers' warns 'min.insync.replicas=3.*stops producers'
 
+given '{topics: ({__consumer_offsets: 0, __transaction_state: 0}
+    | map_values({partitions: {"0": {replicas: [2, 1], leader: 1}}}))}'
+while read -r topic key usual worse; do
+    defaults_of 1 "$key=$usual"
+    defaults_of 2 "$key=$worse"
+    is "$key=$worse is a warning for $topic" "$(checked plan --topic "$topic" --demote 1)" "$warned"
+done <<END
+__consumer_offsets group.min.session.timeout.ms 6000 60000
+__consumer_offsets group.max.session.timeout.ms 1800000 10000
+__transaction_state transactional.id.expiration.ms 604800000 60000
+__transaction_state transaction.max.timeout.ms 900000 1000
+__consumer_offsets offsets.retention.minutes 10080 1
+END
+is '... but not for other topics' "$(checked plan --topic 'pairs,__transaction_state' --demote 1)" "$quiet"
+ok '... and an election warns too' \
+    grep -q 'offsets.retention.minutes=1, unlike.*deletes the offsets' <(alone elect --topic __consumer_offsets 2>&1)
+given '{topics: {__consumer_offsets: null, __transaction_state: null}}'
+defaults_of 1
+
 defaults_of 2 log.retention.minutes=4
 console_start --bootstrap-server "$address" --operate --throttle none
 wait_text clips

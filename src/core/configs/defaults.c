@@ -8,6 +8,7 @@
 #include "base/array.h"
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/cluster/traffic_answer.h"
 #include "core/configs/configs.h"
 #include "core/configs/retention.h"
 
@@ -29,7 +30,14 @@ static const struct default_rule {
 	enum value_type type;
 	enum { HARM_LOWER, HARM_HIGHER, HARM_DIFFERENT } harm;
 	enum { AS_REPLICA, AS_LEADER } role;
-	enum { FOR_ALL, FOR_DELETED, FOR_COMPACTED, FOR_TIERED } topics;
+	enum {
+		FOR_ALL,
+		FOR_DELETED,
+		FOR_COMPACTED,
+		FOR_TIERED,
+		FOR_GROUPS,
+		FOR_TRANSACTIONS
+	} topics;
 	const char *effect;
 } rules[] = {
 #define DEFAULT(id, topic_key, broker_key, type, harm, role, topics, effect) \
@@ -306,6 +314,10 @@ static bool applies(const struct newcomer *nc, enum default_id id)
 		return false;
 	if (rules[id].topics == FOR_TIERED)
 		return topic_is_tiered(nc->tp);
+	if (rules[id].topics == FOR_GROUPS)
+		return str_same(nc->tp->name, OFFSETS_TOPIC);
+	if (rules[id].topics == FOR_TRANSACTIONS)
+		return str_same(nc->tp->name, TRANSACTIONS_TOPIC);
 	return suits_policy(&rules[id],
 		default_in_force(nc->defaults, nc->tp, nc->broker, DEFAULT_CLEANUP_POLICY));
 }

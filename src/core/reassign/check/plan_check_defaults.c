@@ -49,7 +49,7 @@ static uint32_t other_differences(
 {
 	uint32_t differences = newcomer_differences(nc);
 
-	if (is_loss(df, loss))
+	if (is_loss(df, loss) && loss->setting != DEFAULTS)
 		differences &= ~(1u << loss->setting);
 	if (df->entry->n_replicas < df->min_isr && df->change >= PLAN_ORDER)
 		differences &= ~(1u << DEFAULT_MIN_ISR);
