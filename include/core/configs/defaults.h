@@ -43,6 +43,11 @@ struct newcomer newcomer_of(const struct broker_defaults *all, const struct topi
 int32_t newcomer_unknown_broker(const struct newcomer *nc);
 /* The settings that are worse on the newcomer. An unknown topic config counts as empty. */
 uint32_t newcomer_differences(const struct newcomer *nc);
+/*
+ * Advances *at, from 0, to the next listener that the newcomer lacks, although the source and most
+ * brokers have it. Returns its name in capitals, or NULL.
+ */
+const char *newcomer_next_missing_listener(const struct newcomer *nc, int *at);
 /* "Broker 2 has log.retention.hours=1, unlike broker 1 with 168." */
 const char *newcomer_difference_text(
 	const struct newcomer *nc, enum default_id id, struct arena *ar);

@@ -4,6 +4,7 @@
 #define CORE_HEALTH_WHATIF_H
 
 #include "core/cluster/cluster.h"
+#include "core/needs/need.h"
 
 struct pattern;
 struct policy;
@@ -12,15 +13,20 @@ struct problems;
 /* Kafka's name for the log of the controllers. The effects on the quorum have it as their topic. */
 #define QUORUM_TOPIC "__cluster_metadata"
 
+/* The pattern of --accept can match a listener's name after this. No topic's name has a colon. */
+#define LISTENER_PREFIX "listener:"
+
 enum stop_verdict { STOP_SAFE, STOP_WAIT, STOP_NEVER, STOP_UNKNOWN };
 
 /* The worst comes first. */
 enum effect_kind {
 	EFFECT_QUORUM_LOST,
 	EFFECT_UNCLEAN_LEADER,
+	EFFECT_DATA_LOSS, /* the next leader keeps fewer records */
 	EFFECT_OFFLINE,
 	EFFECT_UNDER_MIN_ISR,
-	EFFECT_AT_MIN_ISR, /* this and the following are harmless */
+	EFFECT_NO_LISTENER, /* the next leader lacks a listener that most brokers have */
+	EFFECT_AT_MIN_ISR,  /* this and the following are harmless */
 	EFFECT_MOVE_STALLS,
 	EFFECT_DELETION_STALLS,
 	EFFECT_LEADER_MOVES,
@@ -60,6 +66,16 @@ struct effect {
 	int32_t min_isr_setting;     /* which more replicas would bring into force */
 	bool is_lasting;             /* waiting doesn't help */
 	bool is_accepted;
+	int64_t lost_records; /* of EFFECT_DATA_LOSS */
+	const char *loss;     /* the same in words, with the cause */
+	const char *listener; /* of EFFECT_NO_LISTENER; NULL: the listener that kafops uses */
+};
+
+/* A partition whose offsets show whether its next leader keeps fewer records. */
+struct counted_log {
+	const char *topic;
+	int32_t partition, next_leader;
+	uint32_t round; /* the first that queries them; 0: whatif_offsets_need hasn't listed it */
 };
 
 struct stop_question {
@@ -69,6 +85,8 @@ struct stop_question {
 	struct ids nodes;
 	struct pattern *accepted; /* topics; may be NULL */
 	mono_ms since; /* "safe" needs Metadata and fetches of voters from this time on */
+	bool accepts_loss;
+	bool is_live; /* the caller declares whatif_offsets_need, so missing facts are to come */
 };
 
 /* Has no pointer into the cluster. */
@@ -87,6 +105,13 @@ struct whatif {
 	struct ids to_start, to_sync;
 	bool awaits_moves;
 
+	/* About the next leaders: harmless differences, and what kafops couldn't check. */
+	const char **notes;
+	size_t n_notes, cap_notes;
+	struct counted_log *logs; /* sorted */
+	size_t n_logs, cap_logs;
+	bool awaits_offsets;
+
 	struct arena *ar;
 };
 
@@ -95,6 +120,8 @@ bool whatif_parse_nodes(const char *text, struct ids *nodes);
 /* Replaces `wi`, which is zero at first. Advances question->since while Metadata can be wrong. */
 void whatif_update(struct whatif *wi, struct stop_question *question);
 void whatif_fini(struct whatif *wi);
+/* Declare it at once, because the verdict waits for the next round. It lasts as long as `wi`. */
+struct need whatif_offsets_need(struct whatif *wi, const struct cluster *cl);
 /* Whether the stop of some single broker harms the topic, even while all replicas are in sync. */
 enum know whatif_restart_harms(const struct cluster *cl, const struct topic *tp);
 /*
@@ -106,6 +133,11 @@ const char **whatif_topics(const struct cluster *cl, const struct ids *nodes, si
 static inline bool effect_blocks(const struct effect *effect)
 {
 	return effect->kind < EFFECT_AT_MIN_ISR && !effect->is_accepted;
+}
+
+static inline bool effect_is_of_next_leader(const struct effect *effect)
+{
+	return effect->kind == EFFECT_DATA_LOSS || effect->kind == EFFECT_NO_LISTENER;
 }
 
 /* The verdict is "safe", or may be so after the next reading. */

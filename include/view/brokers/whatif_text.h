@@ -10,6 +10,7 @@ struct whatif_text {
 	const char *headline; /* "WAIT   Don't stop broker 3 now." */
 	const char *doubt;    /* why the verdict is unknown */
 	const char *harm;     /* the effects that block the stop */
+	const char *cause;    /* why a next leader does harm */
 	const char *advice;
 	const char *accept; /* more advice, only for the command */
 	const char *rest; /* the harmless and the accepted effects */

@@ -6,6 +6,7 @@
 #include "batch/job.h"
 #include "batch/wait.h"
 #include "core/pattern/pattern.h"
+#include "core/traffic/traffic.h"
 #include "view/brokers/whatif_text.h"
 
 static const char *const fields[] = { "topic", "partition", "effect", "leader", "next_leader",
@@ -41,12 +42,28 @@ static void put_verdict(struct strbuf *out, const struct stop_job *stop)
 	put_line(out, stop->text.headline);
 	put_line(out, stop->text.doubt);
 	put_line(out, stop->text.harm);
+	put_line(out, stop->text.cause);
 	put_line(out, stop->text.advice);
 	put_line(out, stop->text.accept);
 	if (*stop->text.accept)
 		put_line(out, whatif_restart_advice(&stop->question, stop->wi.ar));
 	put_line(out, stop->text.down);
 	put_line(out, stop->text.rest);
+	for (size_t i = 0; i < stop->wi.n_notes; i++)
+		put_line(out, stop->wi.notes[i]);
+}
+
+/* The items have no field for an amount, a listener or a note. */
+static void warn_of_next_leaders(struct batch_job *job)
+{
+	const struct stop_job *stop = job->stop;
+
+	if (*stop->text.cause)
+		batch_warn(job, "%s", stop->text.cause);
+	if (*stop->text.cause && *stop->text.accept)
+		batch_warn(job, "%s", stop->text.accept);
+	for (size_t i = 0; i < stop->wi.n_notes; i++)
+		batch_warn(job, "%s", stop->wi.notes[i]);
 }
 
 static void put_rest(void *ctx, struct printer *pr)
@@ -89,6 +106,7 @@ static bool prepare(struct batch_job *job, struct err *err)
 	struct stop_job *stop = job->stop = mem_zalloc(sizeof(*stop));
 
 	stop->question.policy = &opt->policy;
+	stop->question.accepts_loss = opt->accepts_loss;
 	job->stream = (struct item_stream){
 		.ctx = job, .load = load, .put_rest = put_rest, .fields = batch_fields(job)
 	};
@@ -117,6 +135,7 @@ static void release(struct batch_job *job)
 static void ask_again(struct batch_job *job)
 {
 	struct stop_job *stop = job->stop;
+	struct need_list needs = { 0 };
 	size_t n;
 
 	batch_date_answer(job);
@@ -127,7 +146,8 @@ static void ask_again(struct batch_job *job)
 	const char **topics =
 		whatif_topics(job->cl, advises_restart ? NULL : &stop->question.nodes, &n);
 
-	session_need(job->world.ss, job,
+	need_add(&needs, whatif_offsets_need(&stop->wi, job->cl));
+	need_add(&needs,
 		(struct need){ .facts = NEED_OVERRIDES |
 				(whatif_needs_recent(&stop->wi) ? NEED_RECENT : 0),
 			.asks = whatif_list.asks,
@@ -135,7 +155,10 @@ static void ask_again(struct batch_job *job)
 			.metadata_from = stop->unlisted_at,
 			.topics = topics,
 			.n_topics = n });
+	session_declare(job->world.ss, job, &needs);
 	mem_free(&topics);
+	if (stop->wi.awaits_offsets && job->cl->traffic->round == job->cl->traffic->n_rounds)
+		session_refresh_groups(job->world.ss, 0);
 }
 
 /* A topic may have been created or deleted between the two answers, so both are read again. */
@@ -157,7 +180,7 @@ static bool is_reading(const struct batch_job *job)
 
 	if (wi->doubt == STOP_STALE || wi->doubt == STOP_UNREACHED)
 		return false;
-	if (rechecks_unlisted(job))
+	if (rechecks_unlisted(job) || wi->awaits_offsets)
 		return true;
 	if (session_count_configs(job->world.ss, job).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
@@ -205,6 +228,7 @@ static int safe_to_stop(struct batch_job *job)
 
 	stop->question.cl = job->cl;
 	stop->question.since = job->begun;
+	stop->question.is_live = !job->cl->is_replayed;
 	stop->question.problems = job->world.problems;
 	await_verdict(job);
 	job->stream.n_items = stop->wi.n;
@@ -212,6 +236,8 @@ static int safe_to_stop(struct batch_job *job)
 	stop->rows = stop->wi.effects;
 	if (job->opt->output == OUTPUT_TABLE)
 		prepare_table(job);
+	if (job->opt->output == OUTPUT_JSON)
+		warn_of_next_leaders(job);
 	if (job->loop.signal)
 		return exit_status_of_signal(job->loop.signal);
 	if (stop->wi.verdict == STOP_SAFE)

@@ -2,8 +2,8 @@
 /* Compares the brokers by the table in defaults.def. */
 #include "core/configs/defaults.h"
 
+#include <ctype.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/array.h"
 #include "base/hash.h"
@@ -101,11 +101,14 @@ static int64_t parse_value(enum value_type type, const char *text)
 	}
 }
 
-static int64_t listener_bit(struct broker_defaults *all, const char *name)
+/* Kafka ignores the case of a name, and prints it in capitals. */
+static int64_t listener_bit(struct broker_defaults *all, char *name)
 {
 	int at = 0;
 
-	while (at < all->n_listeners && strcasecmp(all->listeners[at], name) != 0)
+	for (char *ch = name; *ch; ch++)
+		*ch = (char)toupper((unsigned char)*ch);
+	while (at < all->n_listeners && !str_same(all->listeners[at], name))
 		at++;
 	if (at == LISTENERS_MAX)
 		return 0;
@@ -338,6 +341,39 @@ uint32_t newcomer_differences(const struct newcomer *nc)
 	return found;
 }
 
+static bool most_brokers_have(const struct broker_defaults *all, int64_t listener)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < all->n_brokers; i++) {
+		int64_t listeners = all->brokers[i].values[DEFAULT_LISTENERS];
+
+		if (listeners >= 0 && (listeners & listener))
+			n++;
+	}
+	return 2 * n > all->n_brokers;
+}
+
+static bool lacks_listener(const struct newcomer *nc, int at)
+{
+	int64_t today = default_in_force(nc->defaults, nc->tp, nc->source, DEFAULT_LISTENERS);
+	int64_t then = default_in_force(nc->defaults, nc->tp, nc->broker, DEFAULT_LISTENERS);
+
+	return today >= 0 && then >= 0 && (today & ~then & INT64_C(1) << at);
+}
+
+const char *newcomer_next_missing_listener(const struct newcomer *nc, int *at)
+{
+	while (*at < nc->defaults->n_listeners) {
+		int listener = (*at)++;
+
+		if (lacks_listener(nc, listener) &&
+			most_brokers_have(nc->defaults, INT64_C(1) << listener))
+			return nc->defaults->listeners[listener];
+	}
+	return NULL;
+}
+
 /* ---- texts ---- */
 
 /* The key that decides on this broker, so that the operator finds it there. */
@@ -361,11 +397,8 @@ static const char *value_text(const struct broker *br, const char *key, struct a
 
 static const char *missing_listener(const struct newcomer *nc)
 {
-	int64_t today = default_in_force(nc->defaults, nc->tp, nc->source, DEFAULT_LISTENERS);
-	int64_t then = default_in_force(nc->defaults, nc->tp, nc->broker, DEFAULT_LISTENERS);
-
 	for (int at = 0; at < nc->defaults->n_listeners; at++)
-		if (today & ~then & INT64_C(1) << at)
+		if (lacks_listener(nc, at))
 			return nc->defaults->listeners[at];
 	return "";
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/health/whatif.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/array.h"
@@ -11,6 +12,7 @@
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
+#include "core/removal/newcomer.h"
 
 enum {
 	VOTER_FETCH_MS = 1500, /* a voter fetches at least every 500 ms */
@@ -19,10 +21,20 @@ enum {
 	VOTER_LAG_RECORDS = 100 /* fits into one fetch */
 };
 
+/* The partitions whose next leaders differ in one setting. */
+struct differing_leaders {
+	size_t n;
+	struct newcomer first;
+};
+
 struct stop_survey {
 	const struct stop_question *question;
 	const struct cluster *cl;
 	struct whatif *wi;
+	const struct whatif *earlier;
+	struct broker_defaults *defaults;
+	struct differing_leaders differences[DEFAULTS];
+	const char *uncounted, *unchecked; /* the first note of each kind */
 };
 
 /* True: it is the first doubt so far, and the caller may add details. */
@@ -196,6 +208,200 @@ static struct effect *add_leaderless(struct stop_survey *su, const struct topic 
 	return add(su, base, EFFECT_OFFLINE);
 }
 
+/* ---- the next leader ---- */
+
+static int log_cmp(const void *a, const void *b)
+{
+	const struct counted_log *x = a, *y = b;
+	int order = strcmp(x->topic, y->topic);
+
+	if (order != 0)
+		return order;
+	return (x->partition > y->partition) - (x->partition < y->partition);
+}
+
+/*
+ * True: the offsets are still to come. A log stays listed once it is, because the sizes of busy
+ * replicas differ now and then, and each new entry makes the verdict wait.
+ */
+static bool list_log(struct stop_survey *su, const struct effect *base, bool needs_offsets)
+{
+	const struct whatif *earlier = su->earlier;
+	const struct counted_log *listed = NULL;
+	struct counted_log log = {
+		.topic = base->topic, .partition = base->partition, .next_leader = base->next_leader
+	};
+
+	if (earlier->n_logs > 0)
+		listed = bsearch(&log, earlier->logs, earlier->n_logs, sizeof(log), log_cmp);
+	if (listed && listed->next_leader == log.next_leader)
+		log.round = listed->round;
+	if (!su->question->is_live || (!needs_offsets && log.round == 0))
+		return false;
+	*array_push(su->wi->logs, su->wi->n_logs, su->wi->cap_logs) = log;
+	return needs_offsets && (log.round == 0 || su->cl->traffic->n_rounds < log.round);
+}
+
+static void await_broker(struct stop_survey *su, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(su->cl, id);
+	const char *failure = poll_failure(su->cl, br, POLL_DISKS);
+
+	if (su->question->is_live &&
+		(br->settings_fact.know == KNOW_UNKNOWN || br->disks_fact.know == KNOW_UNKNOWN))
+		doubt(su, STOP_PENDING, id, NULL);
+	if (failure && !br->disks && !su->unchecked)
+		su->unchecked = arena_printf(su->wi->ar,
+			"Not checked: whether a next leader has already deleted records. "
+			"The log dirs of broker %d are unknown: %s.",
+			id, failure);
+}
+
+/* Waiting helps if a replica that comes earlier in the list can still join the ISR. */
+static void add_leader_harm(struct stop_survey *su, const struct newcomer *nc, struct effect harm)
+{
+	harm.is_lasting = true;
+	for (const int32_t *id = nc->pt->ids; *id != nc->broker; id++)
+		if (!stops(su, *id))
+			harm.is_lasting = false;
+	if (!harm.is_lasting && !harm.is_accepted)
+		note_awaited(su, nc->tp, nc->pt);
+	add(su, &harm, harm.kind);
+}
+
+/* No API shows what compaction removes, or the size of a log in remote storage. */
+static bool is_counted(const struct newcomer_loss *loss)
+{
+	if (loss->cause == LOSS_BY_COMPACTION || loss->amount.records <= 0)
+		return false;
+	if (loss->cause == LOSS_BY_RETENTION && loss->amount.is_by_size)
+		return loss->amount.bytes > 0;
+	return true;
+}
+
+/* Returns the setting that the effect or the note names; DEFAULTS: none. */
+static enum default_id survey_records(
+	struct stop_survey *su, const struct newcomer *nc, struct effect harm)
+{
+	struct newcomer_loss loss = newcomer_loss_of(nc);
+	struct arena *ar = su->wi->ar;
+	bool awaits_offsets = list_log(su, &harm, loss.needs_offsets);
+	bool awaits_config = su->question->is_live && loss.needs_offsets &&
+		nc->tp->config_fact.know == KNOW_UNKNOWN &&
+		!poll_failure(su->cl, NULL, POLL_TOPIC_CONFIGS);
+
+	su->wi->awaits_offsets |= awaits_offsets;
+	if (awaits_offsets || awaits_config) {
+		if (!su->question->accepts_loss)
+			doubt(su, STOP_PENDING, BROKER_NONE, NULL);
+		return DEFAULTS;
+	}
+	if (!su->unchecked)
+		su->unchecked = newcomer_unchecked_text(nc, ar);
+	if (loss.cause == LOSS_NONE || (!is_counted(&loss) && su->uncounted))
+		return DEFAULTS;
+	harm.loss = arena_printf(
+		ar, "%s:%d: %s", harm.topic, harm.partition, newcomer_loss_text(nc, &loss, ar));
+	if (!is_counted(&loss)) {
+		su->uncounted = harm.loss;
+		return loss.setting;
+	}
+	harm.kind = EFFECT_DATA_LOSS;
+	harm.lost_records = loss.amount.records;
+	harm.is_accepted = su->question->accepts_loss;
+	add_leader_harm(su, nc, harm);
+	return loss.setting;
+}
+
+/* False: the next leader has each listener that most brokers have. */
+static bool survey_listeners(struct stop_survey *su, const struct newcomer *nc, struct effect harm)
+{
+	bool accepts_topic = harm.is_accepted;
+	const char *name;
+
+	for (int at = 0; (name = newcomer_next_missing_listener(nc, &at));) {
+		const char *accepted_as = arena_printf(su->wi->ar, LISTENER_PREFIX "%s", name);
+
+		harm.listener = arena_strdup(su->wi->ar, name);
+		harm.is_accepted =
+			accepts_topic || pattern_matches(su->question->accepted, accepted_as);
+		if (!harm.is_accepted)
+			break;
+	}
+	if (!harm.listener)
+		return false;
+	harm.kind = EFFECT_NO_LISTENER;
+	add_leader_harm(su, nc, harm);
+	return true;
+}
+
+/* The controller also elects a broker that Metadata omits because it lacks kafops's listener. */
+static void survey_omitted_leader(struct stop_survey *su, const struct topic *tp,
+	const struct partition *pt, struct effect harm)
+{
+	size_t n_omitted = 0;
+
+	for (const int32_t *id = pt->ids; *id != harm.next_leader; id++) {
+		const struct broker *br = cluster_broker_find(su->cl, *id);
+
+		if (br && br->lacks_listener && !stops(su, *id) &&
+			ids_has(pt->isr, pt->n_isr, *id)) {
+			harm.next_leader = *id;
+			harm.kind = EFFECT_NO_LISTENER;
+			break;
+		}
+	}
+	if (harm.kind != EFFECT_NO_LISTENER)
+		return;
+	for (size_t i = 0; i < su->cl->n_brokers; i++)
+		n_omitted += su->cl->brokers[i]->lacks_listener;
+	struct newcomer nc = { .tp = tp, .pt = pt, .broker = harm.next_leader };
+
+	if (n_omitted < cluster_brokers_up(su->cl))
+		add_leader_harm(su, &nc, harm);
+}
+
+static void survey_next_leader(struct stop_survey *su, const struct topic *tp,
+	const struct partition *pt, const struct effect *base)
+{
+	struct newcomer nc = newcomer_of(su->defaults, tp, pt, base->next_leader);
+
+	await_broker(su, pt->leader);
+	await_broker(su, nc.broker);
+	enum default_id explained = survey_records(su, &nc, *base);
+	uint32_t differences = newcomer_differences(&nc);
+
+	if (survey_listeners(su, &nc, *base))
+		differences &= ~(1u << DEFAULT_LISTENERS);
+	else
+		survey_omitted_leader(su, tp, pt, *base);
+	for (enum default_id id = 0; differences && id < DEFAULTS; id++)
+		if ((differences & 1u << id) && id != explained && su->differences[id].n++ == 0)
+			su->differences[id].first = nc;
+}
+
+static void add_note(struct whatif *wi, const char *text)
+{
+	if (text)
+		*array_push(wi->notes, wi->n_notes, wi->cap_notes) = text;
+}
+
+static void add_notes(struct stop_survey *su)
+{
+	add_note(su->wi, su->uncounted);
+	if (su->wi->verdict != STOP_UNKNOWN)
+		add_note(su->wi, su->unchecked);
+	for (enum default_id id = 0; id < DEFAULTS; id++) {
+		const struct differing_leaders *all = &su->differences[id];
+
+		if (all->n > 0)
+			add_note(
+				su->wi, newcomer_warning_text(&all->first, id, all->n, su->wi->ar));
+	}
+}
+
+/* ---- topics ---- */
+
 static void survey_partition(struct stop_survey *su, const struct topic *tp,
 	const struct partition *pt, struct effect base)
 {
@@ -230,8 +436,12 @@ static void survey_partition(struct stop_survey *su, const struct topic *tp,
 		doubt_min_isr(su, tp, base.next_leader);
 	if (stalls || (n_after == 0 && (pt->flags & PT_MOVING)) || stalls_dir_move(su, tp, pt->id))
 		add(su, &base, EFFECT_MOVE_STALLS);
-	if (n_after > 0 && stops(su, pt->leader))
-		add(su, &base, EFFECT_LEADER_MOVES);
+	if (base.next_leader == BROKER_NONE || !stops(su, pt->leader))
+		return;
+	/* A leader that doesn't run is replaced anyway. */
+	if (runs(su, pt->leader))
+		survey_next_leader(su, tp, pt, &base);
+	add(su, &base, EFFECT_LEADER_MOVES);
 }
 
 static void doubt_unread(struct stop_survey *su, const struct topic *tp, const char *why)
@@ -414,11 +624,15 @@ static enum stop_verdict verdict_of(const struct whatif *wi)
 	return verdict == STOP_SAFE && wi->doubt != STOP_NO_DOUBT ? STOP_UNKNOWN : verdict;
 }
 
-static struct whatif whatif_of(const struct stop_question *question)
+static struct whatif whatif_of(const struct stop_question *question, const struct whatif *earlier)
 {
 	struct whatif wi = { .doubt = STOP_NO_DOUBT, .ar = arena_new(0) };
-	struct stop_survey su = { question, question->cl, &wi };
 	const struct cluster *cl = question->cl;
+	struct stop_survey su = { .question = question,
+		.cl = cl,
+		.wi = &wi,
+		.earlier = earlier,
+		.defaults = defaults_new(cl) };
 	size_t quorum_at = cluster_topic_place(cl, QUORUM_TOPIC, NULL);
 
 	check_freshness(&su);
@@ -435,16 +649,22 @@ static struct whatif whatif_of(const struct stop_question *question)
 		survey_quorum(&su);
 	for (size_t i = quorum_at; i < cl->n_topics; i++)
 		survey_topic(&su, cl->topics[i]);
+	if (wi.n_logs > 0)
+		qsort(wi.logs, wi.n_logs, sizeof(*wi.logs), log_cmp);
 	ids_sort(&wi.to_start);
 	ids_sort(&wi.to_sync);
 	wi.verdict = verdict_of(&wi);
+	add_notes(&su);
+	defaults_free(&su.defaults);
 	return wi;
 }
 
 void whatif_update(struct whatif *wi, struct stop_question *question)
 {
-	whatif_fini(wi);
-	*wi = whatif_of(question);
+	struct whatif earlier = *wi;
+
+	*wi = whatif_of(question, &earlier);
+	whatif_fini(&earlier);
 	/* A broker can catch up or restart before kafops reads the ISRs again. */
 	if (wi->doubt <= STOP_UNREACHED || wi->to_start.n > 0)
 		question->since = mono_latest(question->since, question->cl->brokers_seen);
@@ -454,9 +674,34 @@ void whatif_fini(struct whatif *wi)
 {
 	mem_free(&wi->effects);
 	wi->n = wi->cap = 0;
+	mem_free(&wi->notes);
+	wi->n_notes = wi->cap_notes = 0;
+	mem_free(&wi->logs);
+	wi->n_logs = wi->cap_logs = 0;
 	ids_fini(&wi->to_start);
 	ids_fini(&wi->to_sync);
 	arena_free(&wi->ar);
+}
+
+struct need whatif_offsets_need(struct whatif *wi, const struct cluster *cl)
+{
+	struct poll_subjects list = { .n = wi->n_logs };
+
+	if (wi->n_logs == 0)
+		return (struct need){ 0 };
+	list.v = arena_alloc(wi->ar, wi->n_logs * sizeof(*list.v));
+	for (size_t i = 0; i < wi->n_logs; i++) {
+		struct counted_log *log = &wi->logs[i];
+
+		if (log->round == 0)
+			log->round = cl->traffic->round + 1;
+		list.v[i] = (struct poll_subject){
+			.topic = log->topic, .partition = log->partition, .broker = log->next_leader
+		};
+	}
+	return (struct need){
+		.facts = NEED_NEWCOMERS, .every = TRAFFIC_CONFIRMING_MS, .newcomers = list
+	};
 }
 
 bool whatif_parse_nodes(const char *text, struct ids *nodes)
@@ -519,8 +764,10 @@ const char *effect_name(enum effect_kind kind)
 {
 	static const char *const names[] = { [EFFECT_QUORUM_LOST] = "quorum-lost",
 		[EFFECT_UNCLEAN_LEADER] = "unclean-leader",
+		[EFFECT_DATA_LOSS] = "data-loss",
 		[EFFECT_OFFLINE] = "offline",
 		[EFFECT_UNDER_MIN_ISR] = "under-min-isr",
+		[EFFECT_NO_LISTENER] = "no-listener",
 		[EFFECT_AT_MIN_ISR] = "at-min-isr",
 		[EFFECT_MOVE_STALLS] = "move-stalls",
 		[EFFECT_DELETION_STALLS] = "deletion-stalls",

@@ -10,7 +10,7 @@
 
 #define MEMBER(name) .arg = offsetof(struct effect, name)
 
-enum { LABEL_COLUMNS = 5 };
+enum { LABEL_COLUMNS = 5, NOTES_SHOWN = 2 };
 
 struct opened_whatif {
 	struct stop_question question;
@@ -121,7 +121,8 @@ static void open_view(struct view *view)
 	struct opened_whatif *opened = view->state;
 
 	whatif_parse_nodes(view->arg, &opened->question.nodes);
-	if (!view->cl->is_replayed)
+	opened->question.is_live = !view->cl->is_replayed;
+	if (opened->question.is_live)
 		opened->asked = opened->question.since = view->cl->now;
 }
 
@@ -212,6 +213,15 @@ static void head_lines(
 	page_fini(&wrapped);
 }
 
+static void head_notes(struct view *view, const struct whatif *wi)
+{
+	for (size_t i = 0; i < wi->n_notes && i < NOTES_SHOWN; i++)
+		head_lines(view, CELL_NORMAL, "NOTE", wi->notes[i]);
+	if (wi->n_notes > NOTES_SHOWN)
+		head_lines(view, CELL_NORMAL, "NOTE",
+			"More settings differ. The command kafops safe-to-stop lists them all.");
+}
+
 static void describe(struct view *view)
 {
 	static const enum cell_style styles[] = { [STOP_SAFE] = CELL_GOOD,
@@ -233,16 +243,18 @@ static void describe(struct view *view)
 		arena_strndup(view->page.text, text.headline, strcspn(text.headline, " ")));
 	head_lines(view, CELL_HEADING, "WHY", text.doubt);
 	head_lines(view, CELL_HEADING, *text.doubt ? "ALSO" : "WHY", text.harm);
+	head_lines(view, CELL_NORMAL, "", text.cause);
 	head_lines(view, CELL_NORMAL, "DO", text.advice);
 	head_lines(view, CELL_NORMAL, "NOTE", text.down);
 	head_lines(view, CELL_NORMAL, "NOTE", text.rest);
+	head_notes(view, &opened->wi);
 	view_empty(view, *text.doubt ? "No effect is known." : "No partition would change.");
 }
 
 /* The verdict needs the min ISR of each topic on these brokers, not only of those on view. */
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
-	const struct opened_whatif *opened = view->state;
+	struct opened_whatif *opened = view->state;
 	struct ids nodes = { 0 };
 	const char **topics = NULL;
 	size_t n = 0;
@@ -253,6 +265,7 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 	need_add(needs,
 		(struct need){ .metadata_from = mono_latest(opened->asked, opened->unlisted_at),
 			.sizes_from = opened->unlisted_at });
+	need_add(needs, whatif_offsets_need(&opened->wi, view->cl));
 	if (whatif_needs_recent(&opened->wi))
 		need_add(needs, (struct need){ .facts = NEED_RECENT });
 	mem_free(&topics);

@@ -18,9 +18,11 @@ static const struct {
 } effect_texts[EFFECT_KINDS] = {
 	[EFFECT_UNCLEAN_LEADER] = { "partition",
 		"would get an out-of-sync leader and lose records" },
+	[EFFECT_DATA_LOSS] = { "partition", "would lose records" },
 	[EFFECT_OFFLINE] = { "partition", "would be offline" },
 	/* The overview also counts the offline partitions as under min ISR. */
 	[EFFECT_UNDER_MIN_ISR] = { "partition", "would be online but under min ISR" },
+	[EFFECT_NO_LISTENER] = { "partition", "would get a leader that lacks a listener" },
 	[EFFECT_AT_MIN_ISR] = { "partition", "would be at min ISR" },
 	[EFFECT_MOVE_STALLS] = { "move", "would stall" },
 	[EFFECT_DELETION_STALLS] = { "partition", "would stall a deletion" },
@@ -80,9 +82,46 @@ static void put_harm(struct strbuf *sb, const struct whatif *wi, enum effect_kin
 static const struct effect *find_blocker(const struct whatif *wi, const char *topic)
 {
 	for (size_t i = 0; i < wi->n; i++)
-		if (effect_blocks(&wi->effects[i]) && str_same(wi->effects[i].topic, topic))
+		if (effect_blocks(&wi->effects[i]) && !effect_is_of_next_leader(&wi->effects[i]) &&
+			str_same(wi->effects[i].topic, topic))
 			return &wi->effects[i];
 	return NULL;
+}
+
+/* Of the blocking effects of this kind, the first with the most lost records. NULL: none. */
+static const struct effect *find_worst(const struct whatif *wi, enum effect_kind kind)
+{
+	const struct effect *worst = NULL;
+
+	for (size_t i = 0; i < wi->n; i++) {
+		const struct effect *effect = &wi->effects[i];
+
+		if (effect->kind != kind || !effect_blocks(effect))
+			continue;
+		if (!worst || effect->lost_records > worst->lost_records)
+			worst = effect;
+	}
+	return worst;
+}
+
+static const char *cause_text(const struct whatif *wi, struct arena *ar)
+{
+	const struct effect *loss = find_worst(wi, EFFECT_DATA_LOSS);
+	const struct effect *unreachable = find_worst(wi, EFFECT_NO_LISTENER);
+	SCOPED_STRBUF(sb);
+
+	if (loss)
+		strbuf_put(&sb, loss->loss);
+	if (unreachable) {
+		const char *name = unreachable->listener;
+
+		begin_sentence(&sb);
+		strbuf_printf(&sb,
+			"Broker %d lacks the listener %s. Its clients couldn't read or write these "
+			"partitions.",
+			unreachable->next_leader, name ? STR_QUOTE(name, 60) : "that kafops uses");
+	}
+	return strbuf_to_arena(&sb, ar);
 }
 
 /* During an upgrade the leaders differ, and the worse case counts. */
@@ -148,7 +187,7 @@ static const char *rest_text(const struct whatif *wi, struct arena *ar)
 
 /* ---- advice ---- */
 
-static const char *lasting_advice(
+static const char *outage_advice(
 	const struct cluster *cl, const struct whatif *wi, size_t n_nodes, struct arena *ar)
 {
 	const struct effect *worst = NULL;
@@ -156,9 +195,11 @@ static const char *lasting_advice(
 	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
 		effect++)
 		if (effect_blocks(effect) && effect->is_lasting &&
-			(!worst || effect->kind < worst->kind))
+			!effect_is_of_next_leader(effect) && (!worst || effect->kind < worst->kind))
 			worst = effect;
-	if (!worst || worst->kind == EFFECT_QUORUM_LOST)
+	if (!worst)
+		return "";
+	if (worst->kind == EFFECT_QUORUM_LOST)
 		return n_nodes > 1 ? "Stop fewer controllers at a time, or add controllers."
 				   : "Add controllers, or plan for an outage.";
 	if (kafka_pins_min_isr(cl, cluster_topic_find(cl, worst->topic)))
@@ -180,6 +221,43 @@ static const char *lasting_advice(
 		worst->min_isr > 1 && worst->n_replicas > 1 ? ", lower min.insync.replicas" : "");
 }
 
+/* No setting brings back the records that a follower has deleted. */
+static void put_loss_advice(struct strbuf *sb, const struct effect *loss)
+{
+	begin_sentence(sb);
+	if (loss->isr_after.n > 1)
+		strbuf_printf(sb,
+			"To keep the records, first put that broker last: kafops plan --demote %d",
+			loss->next_leader);
+	else
+		strbuf_printf(sb,
+			"To keep the records, first replace that replica: kafops plan --drain %d",
+			loss->next_leader);
+	SCOPED_STRBUF(pattern);
+
+	pattern_add_topic(&pattern, loss->topic);
+	strbuf_put(sb, " --topic ");
+	strbuf_put_shell(sb, pattern.s);
+}
+
+static const char *lasting_advice(
+	const struct cluster *cl, const struct whatif *wi, size_t n_nodes, struct arena *ar)
+{
+	const struct effect *loss = find_worst(wi, EFFECT_DATA_LOSS);
+	const struct effect *unreachable = find_worst(wi, EFFECT_NO_LISTENER);
+	SCOPED_STRBUF(sb);
+
+	strbuf_put(&sb, outage_advice(cl, wi, n_nodes, ar));
+	if (unreachable) {
+		begin_sentence(&sb);
+		strbuf_printf(
+			&sb, "Add the listener to broker %d first.", unreachable->next_leader);
+	}
+	if (loss)
+		put_loss_advice(&sb, loss);
+	return strbuf_to_arena(&sb, ar);
+}
+
 static void put_accept(struct strbuf *sb, const struct strbuf *pattern, size_t n_topics)
 {
 	strbuf_put(sb, "use --accept ");
@@ -194,7 +272,7 @@ static void put_accept(struct strbuf *sb, const struct strbuf *pattern, size_t n
 static const char *accept_advice(
 	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
 {
-	const char *last = NULL;
+	const char *last = NULL, *listener = NULL;
 	SCOPED_STRBUF(pattern);
 	SCOPED_STRBUF(sb);
 	size_t n = 0;
@@ -204,14 +282,26 @@ static const char *accept_advice(
 	strbuf_put(&pattern, question->accepted ? pattern_prepared(question->accepted) : "");
 	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
 		effect++) {
-		if (!effect_blocks(effect) || !effect->is_lasting || effect->topic == last)
+		if (!effect_blocks(effect) || !effect->is_lasting ||
+			effect->kind == EFFECT_DATA_LOSS || effect->topic == last)
 			continue;
-		last = effect->topic;
-		n++;
-		pattern_add_topic(&pattern, last);
+		if (!effect->listener) {
+			last = effect->topic;
+			n++;
+			pattern_add_topic(&pattern, last);
+		} else if (!listener) {
+			listener = arena_printf(ar, LISTENER_PREFIX "%s", effect->listener);
+			pattern_add_topic(&pattern, listener);
+		}
 	}
-	strbuf_put(&sb, "To accept the outage, ");
-	put_accept(&sb, &pattern, n);
+	if (find_worst(wi, EFFECT_DATA_LOSS))
+		strbuf_put(&sb, "If you intend that loss, use --accept-data-loss.");
+	if (n > 0 || listener) {
+		begin_sentence(&sb);
+		strbuf_put(&sb,
+			n > 0 ? "To accept the outage, " : "If you are removing the listener, ");
+		put_accept(&sb, &pattern, n);
+	}
 	return strbuf_to_arena(&sb, ar);
 }
 
@@ -418,6 +508,7 @@ struct whatif_text whatif_text_of(
 		[STOP_UNKNOWN] = "UNKNOWN   kafops can't tell whether it is safe to stop" };
 	struct whatif_text text = { .doubt = "",
 		.harm = harm_text(question->cl, wi, ar),
+		.cause = cause_text(wi, ar),
 		.advice = "",
 		.accept = wi->verdict == STOP_NEVER ? accept_advice(question, wi, ar) : "",
 		.rest = rest_text(wi, ar),
