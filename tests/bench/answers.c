@@ -32,6 +32,9 @@ static int32_t replica(const struct answers *an, int64_t t, int64_t p, int64_t r
 	if (an->new_brokers == 0)
 		return (int32_t)(1 + (t + p + r) % an->brokers); /* as in zkseed */
 	int64_t per_rack = (an->brokers - an->new_brokers) / an->rf;
+
+	if (t < an->old_topics)
+		per_rack -= per_rack / 3;
 	int64_t place = scatter((t * an->partitions + p) * an->rf + r) % per_rack;
 
 	return (int32_t)(1 + place * an->rf + r);

@@ -24,6 +24,7 @@ struct answers {
 	int64_t topics, partitions, rf, brokers;
 	int port;                /* of broker 1; the next one has the next */
 	int64_t new_brokers;     /* the last ones, without replicas. If set, the others are uneven, in `rf` racks */
+	int64_t old_topics;      /* the first ones, which use two thirds of each rack. Needs new_brokers */
 	int64_t groups;          /* each has read 20 partitions of a topic to their end */
 	int64_t writes;          /* records a second, to each partition */
 	int64_t written;         /* to each partition so far */

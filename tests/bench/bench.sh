@@ -12,7 +12,7 @@
 . "$(dirname "$0")/../lib/commit.sh"
 
 here=$top_srcdir/tests/bench
-default_parts='console commands plans names ssh zookeeper kraft run drain'
+default_parts='console commands planner plans names ssh zookeeper kraft run drain'
 read -ra parts <<<"${BENCH:-$default_parts}"
 for part in "${parts[@]}"; do
     [[ " $default_parts drains " == *" $part "* ]] ||
@@ -38,6 +38,7 @@ run_part()
     drain) bash "$here/drains.sh" one ;;
     drains) bash "$here/drains.sh" all ;;
     ssh) compare ssh ec9856a9 ;; # its limits are shares of that release's load
+    planner) compare planner bbf8009b ;; # its limits are multiples of that release's figures
     *) compare "$1" "$release_commit" ;;
     esac
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The speed of plans for 200,000 partitions on 63 scripted brokers, and their quality."""
+"""The speed of the form for 200,000 partitions on 63 scripted brokers, and the quality of plans."""
 
 import re
 import subprocess
@@ -16,17 +16,6 @@ CURSOR_ROW = r"(?m)^> \S+ +\d+ [^│\n]*"
 def plan_ms(program, source, *goal):
     return command_ms([program, "plan", *goal, *source, "--output", "plan", "--timeout", 120],
                       "bench-", 20000)
-
-
-def goals(source):
-    samples = take_turns(5, lambda program: {
-        "drain": plan_ms(program, source, "--drain", "8,11,14"),
-        "rebalance": plan_ms(program, source, "--rebalance", "--topic", ".*")})
-    drains, rebalances = pick(samples, "drain"), pick(samples, "rebalance")
-    yield figure("`plan --drain`", TIME, drains)
-    drain = Peer("a drain", limit=2, is_goal=True)
-    rebalances[drain.name] = drains[OURS]
-    yield figure("`plan --rebalance --topic '.*'`", TIME, rebalances, drain)
 
 
 def rested_ms(console, key):
@@ -130,6 +119,5 @@ def quality():
 def figures():
     shape = ("--topics", 10000, "--partitions", 20, "--brokers", 63, "--new-brokers", 3)
     with scripted_brokers(*shape) as brokers:
-        yield from goals(brokers.source)
         yield from forms(brokers.source)
     yield from quality()

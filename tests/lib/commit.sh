@@ -4,7 +4,7 @@
 # Builds the program of another commit, for a comparison.
 
 # shellcheck disable=SC2034  # for the suites
-readonly release_commit=ec9856a9
+readonly release_commit=bbf8009b
 
 # program_of COMMIT: prints the path of that commit's program, configured like this build.
 # The program is kept in against/ for the next run.
