@@ -117,6 +117,8 @@ static bool ui_input(void *ctx)
 
 			screens_update(&ui->co.st, &ch, session_now(ui->co.ss));
 		}
+		if (ev.key != KEYS_RESIZE && planner_catch_up(&ui->co))
+			ui->lacks_frame = true;
 		ui->lacks_frame |= ui->co.st.is_scrolling;
 		ui_note_key(ui, ev.key);
 		if (ui_needs_panes(ui, &ev))

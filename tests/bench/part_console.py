@@ -2,11 +2,12 @@
 """The console on scripted brokers with 200,000 partitions."""
 
 import signal
+import tempfile
 from statistics import mean
 
 from terminal import LOADED, Console, both_consoles, first_screen_ms, idle_shares
-from turns import figure, large_cluster, pick, scripted_brokers, take_turns
-from verdict import DELAY, MEMORY, SHARE, TIME
+from turns import PROGRAMS, command_ms, figure, large_cluster, pick, scripted_brokers, take_turns
+from verdict import DELAY, MEMORY, RELEASE, SHARE, TIME
 
 
 def key_in_lists(console):
@@ -29,6 +30,35 @@ def key_while_dirs_arrive(program, brokers):
         return {"key": key, "memory": console.peak_mb()}
 
 
+def slowest_steady_key(console):
+    """Four keys a second, for longer than the pause between two checks of the plan."""
+    times = []
+    for key in "jk" * 6:
+        times.append(console.press(key))
+        console.rest(250)
+    return max(times[1:])  # the first key may arrive during a check
+
+
+def throttle_key(console):
+    return mean(console.press(key) for key in "10M\x7f\x7f\x7f")
+
+
+def open_plan(source):
+    plan = f"{tempfile.mkdtemp()}/plan.json"
+    command_ms([PROGRAMS[RELEASE], "plan", "--drain", "8,11", *source, "--output", "plan",
+                "--output-file", plan, "--timeout", 120], "bench-", 20000)
+    with both_consoles(*source, "--view", "dirs") as consoles:
+        for console in consoles.values():
+            console.wait("126 log dirs")
+            console.press(f":plan {plan}\r")
+            console.wait(r"\b20,\d{3} partitions change")
+        yield figure("Idle plan, 20,000 rows", SHARE, idle_shares(consoles, seconds=30))
+        yield figure("Slowest key in that plan", DELAY, take_turns(5, slowest_steady_key, consoles))
+        for console in consoles.values():
+            console.press("c")
+        yield figure("A key in its throttle", TIME, take_turns(5, throttle_key, consoles))
+
+
 def figures():
     with large_cluster() as brokers:
         samples = take_turns(9, lambda program: first_screen_ms(program, brokers.source))
@@ -44,3 +74,7 @@ def figures():
         samples = take_turns(9, lambda program: key_while_dirs_arrive(program, brokers))
         yield figure("Slowest key while log dirs arrive", DELAY, pick(samples, "key"))
         yield figure("Peak memory", MEMORY, pick(samples, "memory"))
+
+    shape = ("--topics", 10000, "--partitions", 20, "--brokers", 63, "--new-brokers", 3)
+    with scripted_brokers(*shape) as brokers:
+        yield from open_plan(brokers.source)

@@ -27,7 +27,7 @@ keys 3 ':sort broker' Enter g Down Down R
 ok 'R proposes the broker under the cursor' wait_text -E '^ +3 .*\[x\] +- '
 keys Enter && wait_text '[Plan]'
 ok 'the drain is planned with sizes' wait_text -E '3 partitions change, [0-9.]+ [KM]iB to copy; 0 errors'
-keys m e C-u 1,1
+keys m ':sort topic' Enter g e C-u 1,1
 ok 'an error appears while typing' wait_text -E 'orders +0 +ERR .*error: broker 1 twice'
 keys BSpace 2
 ok '... and vanishes' wait_text '0 errors'
@@ -47,7 +47,7 @@ ok 'after SIGKILL the menu offers the draft' wait_text -E '> Open a draft +drain
 keys Enter m
 ok '... with the first edit' wait_text -E 'orders +0 .*3 > 2'
 ok '... and the second' wait_text -E 'orders +1 .*3 ?> ?4'
-keys G x g f
+keys ':sort topic' Enter G x g f
 ok 'x and f repair the plan' wait_text -E '2 partitions change, .* to copy; 0 errors'
 
 keys A D U c && enter 10MiB/s

@@ -20,7 +20,7 @@ echo 'orders 3 @2,1' | sandbox make
 sandbox fill orders 24000000 >/dev/null
 
 # Both print "PARTITION BROKER:DIR" for the replicas that aren't on broker 2.
-listed() { screen | sed -nE 's/^. orders +([0-9]) .* > ([34]) (d[12]).*/\1 \2:\3/p'; }
+listed() { screen | sed -nE 's/^. orders +([0-9]) .* > ([34]) (d[12]).*/\1 \2:\3/p' | sort; }
 on_disks()
 {
     find "$KAFOPS_SANDBOX_DIR"/broker-[134]/d[12] -maxdepth 1 -name 'orders-[0-9]' |
@@ -38,6 +38,7 @@ wait_text ' 4/4 brokers ' && wait_text -E 'orders .* [KM]iB'
 keys 7 Right Down Space Down Down Down Right Space
 ok 'the result follows the boxes' wait_text -E '3 partitions change, .* to copy; 0 errors'
 keys Enter && wait_text '[Plan]'
+keys ':sort topic' Enter g    # the partitions differ in size by chance
 ok 'the goal says why it chose the broker' screen_has -E 'Broker 3 +rack a .*chosen: no other fits'
 
 keys Enter 4 Enter L

@@ -52,7 +52,7 @@ ok 'the file has the throttle' grep -q '"throttle":52428800' drain-1.json
 ok 'a saved plan leaves no draft' test -z "$(drafts drain-1)"
 after 'r edits the selection' '8 errors' q q A r 2=3 Enter
 after '... as one step' '0 errors' u
-after 'f copies down' '1 partition changed' u U g Down f
+after 'f copies down' '1 partition changed' u U ':sort topic' Enter g Down f
 after 'Enter on a finding goes to its row' '[Plan]' G e C-u 9,2 Enter g c Enter
 ok '... which is under the cursor' wait_cursor web.sessions
 

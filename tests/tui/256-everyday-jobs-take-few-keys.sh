@@ -33,8 +33,10 @@ after 'the topics offer R' 'move replicas             R' 2 a
 console
 keys 2
 after 'R on a topic asks for its brokers' 'Check the brokers that get' G Up R Enter
-after '... and moves only this topic' 'Goal: --to 2,4 --topic web.clicks' Down Space Down Down Space Enter
+after '... and moves only this topic' '6 partitions change' Down Space Down Down Space Enter
+ok '... and begins with the largest copy' screen_has -E '^> web.clicks +4 .* 105 GiB'
 keys c Tab
+ok '... to these brokers' screen_has '(to 2,4 --topic web.clicks)'
 starts_within 'move a topic' 16
 
 console
@@ -156,7 +158,7 @@ ok 'with the box, the run starts' wait_text 'this is a recording'
 # ---- the matrix ----
 
 console
-keys 7 Right Down Space Enter
+keys 7 Right Down Space Enter ':sort topic' Enter g
 after 'the cursor starts on the new replica, with the reason for it' 'chosen: ' /web.clicks Enter
 ok '... and for the move' screen_has 'Broker 1 is being emptied.'
 after '- removes a replica, and the row is marked' '* 2>1' -
@@ -183,6 +185,7 @@ after '... until another edit' 'Nothing to redo' u x :redo Enter
 console_start 120x35 KAFOPS_NO_PANES= LC_ALL=C NO_COLOR=1 replay "$TRACES/spare.trace" --at 8
 keys 7 Right Down Space Enter
 ok 'without colours and UTF-8, signs mark the cursor and the changes' screen_has -E '^> .* - .*\[\+[LR]'
+ok 'the matrix has the sizes next to the pane' screen_has -E '^> .* [0-9]+ GiB .* - '
 is 'a reason that the pane has is not repeated' "$(screen | grep -c 'chosen: ')" 1
 after 'the list says that another broker has no log dir' 'chooses the log dir' /web.clicks Enter m e 2,3 Enter
 console

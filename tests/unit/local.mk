@@ -138,6 +138,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_wall.c \
 	tests/unit/view/test_partition_list.c \
 	tests/unit/view/test_plan_form.c \
+	tests/unit/view/test_plan_rows.c \
 	tests/unit/view/test_preview_text.c \
 	tests/unit/view/test_query.c \
 	tests/unit/view/test_run_report.c \
@@ -236,6 +237,7 @@ tests_unit_ui_unit_SOURCES = \
 	tests/unit/ui/test_panes.c \
 	tests/unit/ui/test_paste.c \
 	tests/unit/ui/test_screen.c \
+	tests/unit/ui/test_review.c \
 	tests/unit/ui/test_seen_row.c \
 	tests/unit/ui/test_status.c \
 	tests/unit/ui/test_tablewin.c

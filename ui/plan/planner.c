@@ -241,7 +241,8 @@ static bool answers_headline(const struct console *co, int32_t key)
 
 bool planner_key(struct console *co, const struct term_event *ev)
 {
-	co->planner->form.last_key = session_mono(co->ss);
+	if (!session_replay(co->ss).paused) /* else the pause after the key would never end */
+		co->planner->form.last_key = session_mono(co->ss);
 	if (ev->key != KEYS_ENTER) /* no page may open while the operator does something else */
 		co->planner->planning.is_awaited = false;
 	if (console_where(co) & IN_PLANNED) /* keys may edit and return to Goal within one frame */

@@ -156,6 +156,7 @@ static bool matrix_fits(struct console *co)
 	struct screen *trial = screen_new(&co->st, &plan_matrix, NULL);
 
 	view_resize(trial->view, panes_main_columns(&co->st));
+	trial->view->has_side = panes_main_columns(&co->st) < co->st.width;
 	screen_requery(trial, session_now(co->ss));
 	bool fits = matrix_shows_all(trial->view);
 

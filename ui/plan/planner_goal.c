@@ -120,6 +120,7 @@ static void write_result(const void *ctx, struct strbuf *out)
 static void outdate_result(struct plan_ui *pl)
 {
 	background_free(&pl->planning.job);
+	pl->planning.holds_keys = false;
 	pl->form.goal.is_outdated = true;
 }
 
@@ -174,6 +175,7 @@ static void take_result(struct plan_ui *pl)
 		gf->lacking = CHOICE_JOB;
 	}
 	gf->is_outdated = false;
+	pl->planning.holds_keys = false;
 	background_free(&pl->planning.job);
 	pl->planning.next_refresh.ms = term_now().ms + REFRESH_MS +
 		(dur_ms)pl->form.fa.cl->n_partitions / PARTITIONS_PER_MS;
@@ -304,17 +306,17 @@ bool planner_goal_update(struct console *co)
 	return pl->planning.job != NULL;
 }
 
-/* A small cluster is planned at once, so that keys that are typed ahead reach the plan. */
-static void plan_at_once(struct console *co)
+bool planner_catch_up(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
 
-	if (pl->form.goal.is_stale)
-		outdate_result(pl);
-	if (pl->form.goal.is_outdated && !pl->planning.job)
-		start_planning(co);
-	if (pl->planning.job)
-		take_result(pl);
+	if (!pl->planning.holds_keys)
+		return false;
+	take_result(pl);
+	planner_goal_update(co);
+	console_form_follow(co);
+	planner_follow_cursor(co);
+	return true;
 }
 
 void planner_review(struct console *co)
@@ -336,10 +338,14 @@ void planner_review(struct console *co)
 	pl->planning.skips_waiting |= pl->planning.is_awaited;
 	pl->planning.is_awaited = true;
 	follow_facts(co);
-	if (pl->form.fa.cl->n_partitions <= LARGE_PLAN)
-		plan_at_once(co);
+	/* A small cluster is planned again with the latest facts, and its plan opens soon. */
+	bool is_small = pl->form.fa.cl->n_partitions <= LARGE_PLAN;
+
+	if (is_small && gf->is_stale)
+		outdate_result(pl);
 	planner_goal_update(co);
-	if (pl->planning.is_awaited)
+	pl->planning.holds_keys = is_small && pl->planning.is_awaited && pl->planning.job;
+	if (pl->planning.is_awaited && !pl->planning.holds_keys)
 		console_say(co, false, "The plan opens when it is ready.%s",
 			gf->waiting[0] ? " Press Enter to plan now, with less exact facts." : "");
 }

@@ -15,6 +15,7 @@ struct planning {
 	mono_ms sizes_since;    /* the goal waits for reports from this time on */
 	mono_ms measured_since;
 	bool is_awaited;    /* the plan opens as soon as it is made */
+	bool holds_keys;    /* keys that are typed until then are for the plan */
 	bool skips_waiting; /* for facts */
 };
 
@@ -25,6 +26,7 @@ struct plan_ui {
 	struct shelved_plan *earlier, *later; /* for undo and redo; the nearest comes first */
 	struct arena *drafts_ar;              /* for form.drafts */
 	bool has_warned;                      /* that the plan has no draft and would be lost */
+	uint64_t run_version;                 /* the check_version that Start made its run from */
 	enum action last_action;              /* only repeating it confirms the warning */
 	const struct view_type *caller;       /* of planner_plan_for; else NULL */
 

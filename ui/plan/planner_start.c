@@ -8,6 +8,22 @@
 #include "core/reassign/plan_outage.h"
 #include "planner_parts.h"
 
+/* Making a run reads every partition, so a key in the throttle keeps the run. */
+static void update_run(struct console *co, const struct run_settings *settings, wall_ms now)
+{
+	const struct plan_form *plan = &co->planner->form;
+	struct run_form *form = &co->runs->form;
+
+	if (form->run && co->planner->run_version == plan->check_version) {
+		run_take_settings(form->run, settings, now);
+		return;
+	}
+	run_free(&form->run);
+	form->run = run_new(plan->ed->plan, plan->fa.cl, settings, now);
+	run_note_accepted_loss(form->run, plan->ed->check, now);
+	co->planner->run_version = plan->check_version;
+}
+
 static void prepare(struct console *co)
 {
 	const struct plan_form *plan = &co->planner->form;
@@ -22,14 +38,14 @@ static void prepare(struct console *co)
 
 		settings.plan.throttle = rate > 0 ? rate : 0;
 	}
-	run_free(&form->run);
 	plan_free(&form->findings);
 	form->findings = plan_new();
 	co->runs->plan_version = plan->version;
-	if (totals.n_errors > 0 || totals.n_changed == 0)
+	if (totals.n_errors > 0 || totals.n_changed == 0) {
+		run_free(&form->run);
 		return;
-	form->run = run_new(plan->ed->plan, fa.cl, &settings, fa.now);
-	run_note_accepted_loss(form->run, plan->ed->check, fa.now);
+	}
+	update_run(co, &settings, fa.now);
 	fa.is_in_form = true;
 	if (!plan->refusal)
 		run_check_start(form->findings, form->run, &fa, form->is_additional);
@@ -118,7 +134,7 @@ void planner_open_start(struct console *co)
 	struct plan_form *form = &co->planner->form;
 
 	operate_check_journal(&co->world.op);
-	plan_form_check(form);
+	plan_form_check_soon(form);
 	start_form_open(form);
 	co->runs->form.is_additional = false;
 	co->runs->form.shows_command = false;

@@ -203,6 +203,8 @@ struct run_order {
 /* Copies a plan that has passed the check. The caller sets `user` and `host`. */
 struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	const struct run_settings *settings, wall_ms now);
+/* Copies the settings, in place of those of a run that hasn't started. */
+void run_take_settings(struct run *run, const struct run_settings *settings, wall_ms now);
 /* A run that only cancels the moves of the listed partitions, which no open run has started. */
 struct run *run_new_cancel(const struct plan *partitions, const struct cluster *cl, wall_ms now);
 void run_free(struct run **pp);

@@ -16,6 +16,16 @@
 enum { PLAN_NAME_MAX = 40 };
 enum { LARGE_PLAN = 2500 }; /* partitions; a pass over more would delay a key */
 
+/* The bytes that each entry copied when the plan was opened. */
+struct copy_sizes {
+	struct copy_size {
+		struct plan_key row; /* borrows its topic from the plan */
+		int64_t bytes;
+	} *v; /* in the order of the plan */
+	size_t n;
+	bool has_unknown;
+};
+
 struct plan_form {
 	struct plan_facts fa;
 	struct plan_settings options; /* that every plan starts with */
@@ -47,9 +57,12 @@ struct plan_form {
 	struct matrix_cursor cursor;
 	struct broker_choice choice;
 	uint64_t version, rows_gen; /* rise with every change, and when rows must be listed again */
+	uint64_t check_version;     /* like `version`, but without the changes of settings */
+	struct copy_sizes opened;   /* orders the rows, so that edits and growth move none */
 	bool is_stale;              /* the cluster has changed since the last whole check */
+	uint64_t checked_state;     /* a digest of the cluster, without its sizes and configs */
 	bool is_checking;
-	mono_ms next_check, last_key;
+	mono_ms next_check, next_routine_check, last_key;
 };
 
 void plan_form_init(
@@ -70,10 +83,15 @@ void plan_form_accept(struct plan_form *form, const char *pattern);
 void plan_form_accept_loss(struct plan_form *form, bool accepts);
 /* Call this after a step that changed `n` partitions. */
 void plan_form_edited(struct plan_form *form, size_t n);
-/* Follows the cluster. Checks a plan that is shown in slices, and returns true if more are due. */
+/* Follows the cluster. Checks a plan that is shown in slices, and returns true if more are due.
+ * On a large cluster, it does so only between bursts of keys. */
 bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now);
 /* Checks the whole plan now, if the cluster has changed. */
 void plan_form_check(struct plan_form *form);
+/* The same for a small plan. A large plan is checked in the next pause between keys. */
+void plan_form_check_soon(struct plan_form *form);
+/* What the row copied when the plan was opened; 0 if unknown. `at` is where its entry may be. */
+int64_t plan_form_opening_bytes(const struct plan_form *form, struct plan_key row, size_t at);
 /* The plan is running or done, and has no errors but its own moves. */
 bool plan_form_has_started(const struct plan_form *form);
 

@@ -89,16 +89,15 @@ static void add_part(struct run *run, const struct plan_entry *target, const str
 	run->n_parts++;
 }
 
-struct run *run_new(const struct plan *plan, const struct cluster *cl,
-	const struct run_settings *settings, wall_ms now)
+void run_take_settings(struct run *run, const struct run_settings *settings, wall_ms now)
 {
-	struct run *run = begin(plan->goal.text, plan->n, cl, now);
 	struct dir_size *sizes = mem_array(settings->plan.n_sizes + 1, sizeof(*sizes));
 
 	for (size_t i = 0; i < settings->plan.n_sizes; i++) {
 		sizes[i] = settings->plan.sizes[i];
 		sizes[i].path = copy_text(run->ar, sizes[i].path);
 	}
+	mem_free(&run->settings.plan.sizes);
 	run->settings = *settings;
 	run->settings.plan.sizes = sizes;
 	run->settings.plan.accept = copy_text(run->ar, settings->plan.accept);
@@ -106,6 +105,14 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	run->settings.plan.give_way = copy_text(run->ar, settings->plan.give_way);
 	run->settings.plan.zone = settings->plan.zone ? copy_text(run->ar, settings->plan.zone)
 						      : timetable_local_zone(now, run->ar);
+}
+
+struct run *run_new(const struct plan *plan, const struct cluster *cl,
+	const struct run_settings *settings, wall_ms now)
+{
+	struct run *run = begin(plan->goal.text, plan->n, cl, now);
+
+	run_take_settings(run, settings, now);
 	run->refuses_outages = true;
 	for (size_t i = 0; i < plan->n; i++)
 		add_part(run, &plan->v[i], cl);

@@ -295,7 +295,7 @@ void plan_bars_put(struct view *view, struct bar_lists bars)
 }
 
 struct plan_outcome {
-	uint64_t version; /* of the form */
+	uint64_t version; /* check_version of the form */
 	struct bar_lists bars;
 };
 
@@ -305,10 +305,10 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	const struct plan_form *form = view->world->form;
 	struct plan_outcome *outcome = view->state;
 
-	if (!form->ed || (view->is_built && outcome->version == form->version))
+	if (!form->ed || (view->is_built && outcome->version == form->check_version))
 		return false;
 	arena_clear(view->kept);
-	outcome->version = form->version;
+	outcome->version = form->check_version;
 	outcome->bars = plan_bars_of(form->ed, view->kept);
 	return true;
 }

@@ -4,7 +4,11 @@
 
 #include <string.h>
 
+#include "base/array.h"
+#include "base/hash.h"
 #include "base/map.h"
+#include "base/minmax.h"
+#include "core/cluster/health.h"
 #include "core/reassign/plan_loss.h"
 #include "core/throttles/lag_limit.h"
 #include "view/list/view_needs.h"
@@ -14,7 +18,10 @@ enum {
 	ANY_TIME_MS = 3600 * 1000,
 	CHECK_PAUSE_MS = 1000,
 	ENTRIES_PER_MS = 20, /* on average, while the cluster keeps changing */
-	KEY_PAUSE_MS = 1000, /* many rows are listed again only between bursts of keys */
+	KEY_PAUSE_MS = 1000, /* ends a burst of keys */
+	/* Sizes and configs arrive all the time. Their checks take under 1 % of a core. */
+	ROUTINE_ENTRIES_PER_MS = 2,
+	ROUTINE_PARTITIONS_PER_MS = 20,
 	CHECKED_CHANGES = CHG_TOPIC | CHG_BROKERS | CHG_TOPICS | CHG_DISKS | CHG_DELETIONS |
 		CHG_REASSIGN | CHG_METADATA | CHG_CLUSTER | CHG_PROGRESS
 };
@@ -37,6 +44,7 @@ void plan_form_fini(struct plan_form *form)
 	need_list_fini(&form->offsets);
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
+	mem_free(&form->opened.v);
 	mem_free(&form->accepted);
 	mem_free(&form->timetable);
 	mem_free(&form->give_way);
@@ -150,7 +158,7 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 	bool had_chosen = form->has_chosen_throttle;
 	int64_t rate;
 
-	if (!accepts_time(form) && plan_input_rate(text, &rate, NULL)) {
+	if (plan_input_rate(text, &rate, NULL) && !accepts_time(form)) {
 		form->fa.settings.throttle = rate;
 		form->fa.settings.within = 0;
 	} else if (!plan_input_throttle(&form->fa.settings, text, err)) {
@@ -185,6 +193,41 @@ bool plan_form_set_pacing(
 	return true;
 }
 
+static void note_copy_sizes(struct plan_form *form)
+{
+	const struct plan *plan = form->ed->plan;
+	struct copy_sizes *sizes = &form->opened;
+
+	mem_free(&sizes->v);
+	*sizes =
+		(struct copy_sizes){ .v = mem_array(plan->n + 1, sizeof(*sizes->v)), .n = plan->n };
+	for (size_t i = 0; i < plan->n; i++) {
+		int64_t bytes = plan_check_effect(form->ed->check, i).bytes;
+
+		sizes->v[i].row = (struct plan_key){ plan->v[i].topic, plan->v[i].partition };
+		sizes->v[i].bytes = MAX(bytes, 0);
+		sizes->has_unknown |= bytes < 0;
+	}
+}
+
+static int row_cmp(struct plan_key a, struct plan_key b)
+{
+	int order = topic_name_cmp(a.topic, b.topic);
+
+	return order ? order : ids_cmp(&a.partition, &b.partition);
+}
+
+int64_t plan_form_opening_bytes(const struct plan_form *form, struct plan_key row, size_t at)
+{
+	const struct copy_size *v = form->opened.v;
+	size_t n = form->opened.n;
+
+	if (at < n && row_cmp(v[at].row, row) == 0)
+		return v[at].bytes;
+	at = lower_bound(i, n, row_cmp(v[i].row, row) < 0);
+	return at < n && row_cmp(v[at].row, row) == 0 ? v[at].bytes : 0;
+}
+
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
 {
 	bool has_old_consent = form->fa.settings.accept != NULL || form->fa.accepts_loss;
@@ -205,7 +248,10 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	form->cursor.topic[0] = '\0';
 	form->cursor.is_steered = false;
 	form->version++;
+	form->check_version++;
 	form->rows_gen++;
+	form->next_routine_check = form->next_check;
+	note_copy_sizes(form);
 	strset_fill(&form->topics, (const char *const *)form->goal.topics.v, form->goal.topics.n);
 	map_clear(form->selected, NULL);
 	restore_choices(form);
@@ -227,6 +273,7 @@ void plan_form_edited(struct plan_form *form, size_t n)
 	form->is_stale |= form->progress.phase != PLAN_NOT_RUNNING;
 	form->progress = is_large(form) ? (struct plan_progress){ 0 } : plan_progress_of(form->ed);
 	form->version++;
+	form->check_version++;
 	form->rows_gen += n > 1 || !is_large(form);
 }
 
@@ -238,16 +285,39 @@ static void finish_check(struct plan_form *form)
 		form->fa.accepts_loss = false;
 		plan_check_all(form->ed->check);
 	}
+	if (form->opened.has_unknown && form->ed->n_steps == 0)
+		note_copy_sizes(form);
 	form->rows_gen += form->is_checking;
 	form->is_checking = false;
 	form->progress = plan_progress_of(form->ed);
 	form->version++;
+	form->check_version++;
 	update_throttle(form);
+}
+
+/* The bits of a change can't tell a fault from a routine report: sizes also set CHG_BROKERS. */
+static uint64_t state_digest(const struct cluster *cl)
+{
+	static const unsigned flags[] = { PT_OFFLINE, PT_UNDER, PT_UNDER_MIN, PT_MOVING };
+	uint64_t digest = hash_int(HASH_START, (int64_t)cl->n_replicas);
+
+	digest = hash_int(digest, cluster_is_stale(cl));
+	for (size_t i = 0; i < sizeof(flags) / sizeof(*flags); i++)
+		digest = hash_int(digest, topic_count(&cl->totals, flags[i]));
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		digest = hash_int(digest, br->up);
+		digest = hash_int(digest, br->replicas);
+		digest = hash_int(digest, br->disks ? (int64_t)disks_offline(br->disks) : -1);
+	}
+	return digest;
 }
 
 static void start_check(struct plan_form *form)
 {
 	plan_check_later(form->ed->check);
+	form->checked_state = state_digest(form->fa.cl);
 	form->is_stale = false;
 	form->is_checking = true;
 }
@@ -258,6 +328,14 @@ void plan_form_check(struct plan_form *form)
 		start_check(form);
 	plan_check_work(form->ed->check, SIZE_MAX);
 	finish_check(form);
+}
+
+void plan_form_check_soon(struct plan_form *form)
+{
+	if (form->ed->plan->n <= LARGE_PLAN)
+		plan_form_check(form);
+	else
+		form->next_check = form->next_routine_check = (mono_ms){ 0 };
 }
 
 void plan_form_accept(struct plan_form *form, const char *pattern)
@@ -299,27 +377,42 @@ static void update_offsets_need(struct plan_form *form)
 	arena_free(&ar);
 }
 
+static bool is_check_due(const struct plan_form *form, mono_ms now)
+{
+	if (now.ms >= form->next_routine_check.ms)
+		return true;
+	return now.ms >= form->next_check.ms && state_digest(form->fa.cl) != form->checked_state;
+}
+
+static void schedule_checks(struct plan_form *form, mono_ms now)
+{
+	dur_ms n_entries = (dur_ms)form->ed->plan->n;
+	dur_ms n_partitions = (dur_ms)form->fa.cl->n_partitions;
+
+	form->next_check.ms = now.ms + CHECK_PAUSE_MS + n_entries / ENTRIES_PER_MS;
+	form->next_routine_check.ms = form->next_check.ms + n_entries / ROUTINE_ENTRIES_PER_MS +
+		n_partitions / ROUTINE_PARTITIONS_PER_MS;
+}
+
 bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now)
 {
-	bool is_paced;
-
 	form->goal.is_stale |= (ch->bits & CHECKED_CHANGES) != 0;
 	if (!form->ed)
 		return false;
 	form->is_stale |= (ch->bits & CHECKED_CHANGES) != 0;
 	form->is_stale |= (ch->bits & CHG_GROUPS) && plan_needs_offsets(form->ed->check);
 	form->version += form->fa.settings.give_way && (ch->bits & CHG_GROUPS);
-	if (!is_shown)
+	bool is_paced = is_large(form) || form->fa.cl->n_partitions > LARGE_PLAN;
+
+	if (!is_shown || (is_paced && mono_since(now, form->last_key) < KEY_PAUSE_MS))
 		return false;
-	is_paced = is_large(form) || form->fa.cl->n_partitions > LARGE_PLAN;
-	if (form->is_stale && (!is_paced || now.ms >= form->next_check.ms)) {
+	if (form->is_stale && (!is_paced || is_check_due(form, now))) {
 		start_check(form);
-		form->next_check.ms =
-			now.ms + CHECK_PAUSE_MS + (dur_ms)form->ed->plan->n / ENTRIES_PER_MS;
+		schedule_checks(form, now);
 	}
 	if (plan_check_work(form->ed->check, LARGE_PLAN))
 		return true;
-	if (form->is_checking && (!is_paced || mono_since(now, form->last_key) >= KEY_PAUSE_MS))
+	if (form->is_checking)
 		finish_check(form);
 	update_offsets_need(form);
 	return false;

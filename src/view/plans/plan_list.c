@@ -220,6 +220,16 @@ static const char *key_of(const struct item *it, int32_t *partition)
 	return row_of(it)->topic;
 }
 
+/* Not the column COPY: a row must not move away while the operator edits it. */
+static struct value largest_first(const struct item *it)
+{
+	const struct plan_row *row = row_of(it);
+	struct plan_key key = { row->topic, row->partition };
+
+	return value_of(
+		VALUE_NUMBER, -plan_form_opening_bytes(it->view->world->form, key, row->at));
+}
+
 static const char *key_text(const struct item *it)
 {
 	return plan_key_text((struct plan_key){ row_of(it)->topic, row_of(it)->partition }, it->ar);
@@ -332,14 +342,14 @@ const struct matrix_columns *matrix_columns_of(const struct view *view)
 	return &((const struct plan_rows *)view->state)->matrix;
 }
 
-/* On a narrow screen, the column COPY gets only the room that the brokers leave. */
+/* On a narrow terminal, the column COPY gets only the room that the brokers leave. */
 static void describe_matrix(struct view *view)
 {
 	struct plan_rows *rows = view->state;
 	size_t used = describe_rows(view) + fit_column(view, "finding", 0, 0);
 
 	used += fit_topic(view, view_name_room(view, TOPIC_COLUMNS_MIN));
-	if (view->page.width > NARROW || view_is_sorted_by(view, "copy"))
+	if (view->page.width > NARROW || view->has_side || view_is_sorted_by(view, "copy"))
 		used += fit_column(view, "copy", 0, 0);
 	if (view_is_sorted_by(view, "new"))
 		used += fit_column(view, "new", rows->ids_columns, IDS_COLUMNS);
@@ -351,7 +361,8 @@ static void describe_matrix(struct view *view)
 	.state_size = sizeof(struct plan_rows), .open = open_rows, .close = close_rows, \
 	.describe_on = VIEW_ALWAYS, .is_outdated = is_outdated, .noun = "partition", \
 	.count = count, .load = load, .key = key_of, .search_text = search_text, \
-	.order_text = "by topic", .tie_text = "topic", .needs = plan_check_needs
+	.order = largest_first, .order_text = "largest copies first", .tie_text = "topic", \
+	.needs = plan_check_needs
 
 const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = list_fields,
 	.side = &plan_bars };

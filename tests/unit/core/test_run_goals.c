@@ -163,10 +163,9 @@ static void a_factor_that_goes_back_is_a_warning(void **state)
 
 static void move_by_hand_to(int32_t broker)
 {
-	struct plan_entry entry = { .topic = "t",
-		.partition = 0,
-		.replicas = (int32_t[]){ 1, broker },
-		.n_replicas = 2 };
+	struct plan_entry entry = {
+		.topic = "t", .partition = 0, .replicas = (int32_t[]){ 1, broker }, .n_replicas = 2
+	};
 
 	fixture_plan_broker(fp, broker);
 	cl = fixture_plan_apply(fp);

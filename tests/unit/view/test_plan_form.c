@@ -14,7 +14,6 @@
 #include "view/runs/run_views.h"
 
 static const struct plan_key a0 = { "a", 0 }, a1 = { "a", 1 }, b0 = { "b-1", 0 };
-static const struct changes none;
 static struct fixture_plan *fp;
 static struct plan_form form;
 static struct plan no_findings;
@@ -333,20 +332,6 @@ static void findings_follow_the_cluster_and_edits_stay(void **state)
 	assert_has(shown(&plan_list, "b-1-1"), " 8        9");
 	shown(&plan_list, "");
 	assert_int_equal(view_table(view)->n_rows, 4);
-}
-
-static void a_large_plan_is_checked_in_slices(void **state)
-{
-	fixture_plan_fill(fp, 1, 4100, 1, 1);
-	fixture_plan_broker(fp, 61);
-	fixture_plan_apply(fp);
-	for (int32_t i = 0; i < 4100; i++)
-		plan_edit_replicas(form.ed, (struct plan_key){ "t00000", i }, &(int32_t){ 61 }, 1);
-	commit(4100);
-	fixture_plan_broker(fp, 61)->is_down = true;
-	assert_true(change_cluster());
-	assert_false(plan_form_update(&form, &none, true, (mono_ms){ 1000001 }));
-	assert_int_equal(errors(), 4100);
 }
 
 static void a_cut_draft_keeps_its_whole_edits(void **state)
@@ -698,7 +683,6 @@ UNIT_MAIN()
 		TEST(a_snapshot_has_the_edits_and_the_warnings_that_still_count),
 		TEST(added_drains_count_the_replicas_that_stay_once),
 		TEST(findings_follow_the_cluster_and_edits_stay),
-		TEST(a_large_plan_is_checked_in_slices),
 		TEST(a_cut_draft_keeps_its_whole_edits),
 		TEST(a_draft_keeps_the_errors_of_the_goal),
 		TEST(a_draft_remembers_which_replicas_the_goal_leaves),
