@@ -97,6 +97,7 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_facts.h \
 	include/core/reassign/plan_goal.h \
 	include/core/reassign/plan_json.h \
+	include/core/reassign/plan_layout.h \
 	include/core/reassign/plan_loss.h \
 	include/core/reassign/plan_marks.h \
 	include/core/reassign/plan_moves.h \
@@ -117,6 +118,7 @@ libcore_a_SOURCES = \
 	include/core/run/run.h \
 	include/core/run/run_check.h \
 	include/core/run/run_counts.h \
+	include/core/run/run_layout.h \
 	include/core/run/run_list.h \
 	include/core/run/shares.h \
 	include/core/run/small.h \
@@ -351,12 +353,18 @@ libcore_a_SOURCES = \
 	src/core/rates/rates_parts.h \
 	src/core/rates/sizes.c \
 	src/core/reassign/check/forecast.c \
+	src/core/reassign/check/layout.c \
+	src/core/reassign/check/layout_cause.c \
+	src/core/reassign/check/layout_impl.h \
+	src/core/reassign/check/layout_judge.c \
+	src/core/reassign/check/layout_text.c \
 	src/core/reassign/check/plan_check.c \
 	src/core/reassign/check/plan_check_defaults.c \
 	src/core/reassign/check/plan_check_entry.c \
 	src/core/reassign/check/plan_check_goal.c \
 	src/core/reassign/check/plan_check_impl.h \
 	src/core/reassign/check/plan_check_kinds.def \
+	src/core/reassign/check/plan_check_layout.c \
 	src/core/reassign/check/plan_check_loads.c \
 	src/core/reassign/check/plan_check_min_isr.c \
 	src/core/reassign/check/plan_check_report.c \
@@ -396,6 +404,7 @@ libcore_a_SOURCES = \
 	src/core/run/checks/goal_state.h \
 	src/core/run/checks/reversal.c \
 	src/core/run/checks/run_check.c \
+	src/core/run/checks/run_layout.c \
 	src/core/run/checks/unmet.c \
 	src/core/run/driver/backlog.c \
 	src/core/run/driver/barrier.c \

@@ -57,6 +57,7 @@ libview_a_SOURCES = \
 	include/view/text/disk_text.h \
 	include/view/text/event_text.h \
 	include/view/text/full_dir_text.h \
+	include/view/text/load_table.h \
 	include/view/text/share_text.h \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
@@ -191,6 +192,7 @@ libview_a_SOURCES = \
 	src/view/text/disk_text.c \
 	src/view/text/event_text.c \
 	src/view/text/full_dir_text.c \
+	src/view/text/load_table.c \
 	src/view/text/share_text.c \
 	src/view/text/topic_facts.c \
 	src/view/text/under_text.c \

@@ -77,7 +77,9 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_quiet.c \
 	tests/unit/core/test_rounds.c \
 	tests/unit/core/test_rates.c \
+	tests/unit/core/test_plan_layout.c \
 	tests/unit/core/test_plan_traffic.c \
+	tests/unit/core/test_shares.c \
 	tests/unit/core/test_timetable.c \
 	tests/unit/core/test_reset.c \
 	tests/unit/core/test_whatif.c \

@@ -4,6 +4,7 @@
 #define CORE_REASSIGN_FORECAST_H
 
 #include "core/reassign/plan_check.h"
+#include "core/reassign/plan_layout.h"
 
 /* Every int64_t is -1 if it is unknown. */
 
@@ -24,6 +25,7 @@ struct forecast_broker {
 	int32_t id;
 	int64_t bytes_in, bytes_out; /* what it receives, and what it sends as a leader */
 	uint32_t replicas_now, replicas_final, leaders_now, leaders_final; /* preferred leaders */
+	int64_t bytes[LAYOUT_SIDES], led_bytes[LAYOUT_SIDES]; /* by the sizes of the partitions */
 	struct forecast_rate rates[BROKER_RATES];
 	struct forecast_dir *dirs;
 	size_t n_dirs;

@@ -9,6 +9,8 @@
 #include "core/reassign/plan.h"
 #include "core/reassign/plan_facts.h"
 
+struct plan_marks;
+
 /* PLAN_LEADER: the list stays, but a demoted broker leads, so the run elects the first replica. */
 enum plan_change { PLAN_NONE, PLAN_LEADER, PLAN_DIR, PLAN_ORDER, PLAN_MOVE };
 
@@ -28,6 +30,8 @@ struct plan_totals {
 /* Borrows the plan and the facts. From here on, change the plan only through the check. */
 struct plan_check *plan_check_new(struct plan *plan, const struct plan_facts *fa);
 void plan_check_free(struct plan_check **pp);
+/* Borrows the pinned rows, to name them if they keep the layout uneven. */
+void plan_check_watch_pins(struct plan_check *ck, const struct plan_marks *pins);
 
 /*
  * Sets the partition's entry, or removes it if `entry` is NULL. What reader or goal found about a

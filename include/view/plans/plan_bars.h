@@ -7,7 +7,14 @@
 #include "core/reassign/plan_edit.h"
 #include "view/list/view.h"
 
-enum measure { MEASURE_SIZE, MEASURE_LED, MEASURE_REPLICAS, MEASURE_LEADERS, BAR_MEASURES };
+enum measure {
+	MEASURE_SIZE,
+	MEASURE_LED,
+	MEASURE_REPLICAS,
+	MEASURE_LEADERS,
+	MEASURE_LED_SIZE,
+	BAR_MEASURES
+};
 enum { DIR_LABEL_MAX = 256 };
 
 struct broker_bar {

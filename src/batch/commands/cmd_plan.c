@@ -87,6 +87,12 @@ static json_t *broker_json(const struct forecast_broker *br)
 	json_put(object, "log_dirs", dirs);
 	json_put(object, "final_replicas", json_integer(br->replicas_final));
 	json_put(object, "final_leaders", json_integer(br->leaders_final));
+	json_put(object, "replicas", json_integer(br->replicas_now));
+	json_put(object, "leaders", json_integer(br->leaders_now));
+	json_put(object, "bytes", amount(br->bytes[LAYOUT_BEFORE]));
+	json_put(object, "final_bytes", amount(br->bytes[LAYOUT_AFTER]));
+	json_put(object, "led_bytes", amount(br->led_bytes[LAYOUT_BEFORE]));
+	json_put(object, "final_led_bytes", amount(br->led_bytes[LAYOUT_AFTER]));
 	json_put(object, "bytes_in_per_s", amount(br->rates[RATE_LED].now));
 	json_put(object, "final_bytes_in_per_s", amount(br->rates[RATE_LED].final));
 	json_put(object, "bytes_written_per_s", amount(br->rates[RATE_WRITTEN].now));

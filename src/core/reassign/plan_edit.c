@@ -33,6 +33,7 @@ struct plan_editor *plan_editor_new(struct plan *plan, const struct plan_facts *
 
 	ed->plan = plan;
 	ed->check = plan_check_new(plan, fa);
+	plan_check_watch_pins(ed->check, &ed->pins);
 	ed->cl = fa->cl;
 	ed->ar = arena_new(0);
 	strbuf_init(&ed->draft);

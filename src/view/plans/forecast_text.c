@@ -14,13 +14,15 @@
 #include "core/throttles/throttle_advice.h"
 #include "view/list/table.h"
 #include "view/text/disk_text.h"
+#include "view/text/load_table.h"
 
 enum {
 	LABEL_COLUMNS = PLAN_LABEL_COLUMNS,
 	TEXT_COLUMNS_MIN = 20,
 	FORECAST_COLUMNS = 78,
 	ID_COLUMNS = 6,
-	DIR_COLUMNS = 17
+	DIR_COLUMNS = 17,
+	DIR_COLUMNS_MAX = 41 /* at FORECAST_COLUMNS */
 };
 enum { OUTAGES_SHOWN = 20, LOSSES_SHOWN = 3 };
 
@@ -433,19 +435,12 @@ static const char *dir_text(
 		fill_text(ar, dir->final, dir->total));
 }
 
-static const char *count_change(struct arena *ar, uint32_t now, uint32_t final)
-{
-	return now == final ? arena_printf(ar, "%u", now) : arena_printf(ar, "%u>%u", now, final);
-}
-
 static void add_broker(
 	struct writer *wr, const struct forecast_broker *br, int id_columns, size_t dir_columns)
 {
 	struct arena *ar = wr->ar;
-	const char *start = arena_printf(ar, "%*d %11s %11s %5s %5s", id_columns, br->id,
-		count_change(ar, br->replicas_now, br->replicas_final),
-		count_change(ar, br->leaders_now, br->leaders_final), short_bytes(ar, br->bytes_in),
-		short_bytes(ar, br->bytes_out));
+	const char *start = arena_printf(ar, "%*d %5s %5s", id_columns, br->id,
+		short_bytes(ar, br->bytes_in), short_bytes(ar, br->bytes_out));
 	int length = (int)strlen(start);
 
 	for (size_t d = 0; d < br->n_dirs; d++) {
@@ -473,7 +468,7 @@ static int id_columns_of(const struct forecast *fc)
 static size_t dir_columns_of(const struct forecast *fc, int width)
 {
 	size_t most =
-		DIR_COLUMNS + (size_t)(width > FORECAST_COLUMNS ? width - FORECAST_COLUMNS : 0);
+		DIR_COLUMNS_MAX + (size_t)(width > FORECAST_COLUMNS ? width - FORECAST_COLUMNS : 0);
 	size_t columns = DIR_COLUMNS;
 
 	most -= (size_t)(id_columns_of(fc) - ID_COLUMNS);
@@ -486,21 +481,62 @@ static size_t dir_columns_of(const struct forecast *fc, int width)
 	return columns < most ? columns : most;
 }
 
+static struct layout_load load_of(const struct forecast_broker *br, enum layout_side side)
+{
+	bool is_after = side == LAYOUT_AFTER;
+
+	return (struct layout_load){ .bytes = br->bytes[side],
+		.led_bytes = br->led_bytes[side],
+		.replicas = is_after ? br->replicas_final : br->replicas_now,
+		.leaders = is_after ? br->leaders_final : br->leaders_now };
+}
+
+/* Also of the brokers that don't change, because the table shows how even the cluster is. */
+static void add_loads(struct writer *wr, const struct forecast *fc)
+{
+	const struct forecast_broker *end = fc->brokers + fc->n_brokers;
+	int id_columns = id_columns_of(fc);
+	bool has_change = false;
+
+	for (const struct forecast_broker *br = fc->brokers; br < end; br++) {
+		has_change |= br->bytes_in != 0 || br->replicas_now != br->replicas_final;
+		has_change |= br->leaders_now != br->leaders_final;
+		has_change |= br->led_bytes[LAYOUT_BEFORE] != br->led_bytes[LAYOUT_AFTER];
+	}
+	if (!has_change)
+		return;
+	add_line(wr, plain, "");
+	add_line(wr, plain, load_table_heading(id_columns, wr->ar));
+	for (const struct forecast_broker *br = fc->brokers; br < end; br++)
+		add_line(wr, plain,
+			load_table_row(id_columns, br->id, load_of(br, LAYOUT_BEFORE),
+				load_of(br, LAYOUT_AFTER), wr->ar));
+}
+
+static bool has_copies(const struct forecast_broker *br)
+{
+	for (const struct forecast_dir *dir = br->dirs; dir && dir < br->dirs + br->n_dirs; dir++)
+		if (br->is_affected && (dir->peak != dir->now || dir->final != dir->now))
+			return true;
+	return br->is_affected && (br->bytes_in != 0 || br->bytes_out != 0);
+}
+
 static void add_table(struct writer *wr, const struct forecast *fc)
 {
 	size_t dir_columns = dir_columns_of(fc, wr->width);
 	int id_columns = id_columns_of(fc);
 	bool has_heading = false;
 
+	add_loads(wr, fc);
 	for (size_t i = 0; i < fc->n_brokers; i++) {
-		if (!fc->brokers[i].is_affected)
+		if (!has_copies(&fc->brokers[i]))
 			continue;
 		if (!has_heading) {
 			add_line(wr, plain, "");
 			add_line(wr, plain,
-				arena_printf(wr->ar, "%*s %11s %11s %5s %5s %-*s %5s %5s %5s",
-					id_columns, "BROKER", "REPLICAS", "LEADERS", "IN", "OUT",
-					(int)dir_columns, "LOG DIR", "NOW", "PEAK", "END"));
+				arena_printf(wr->ar, "%*s %5s %5s %-*s %5s %5s %5s", id_columns,
+					"BROKER", "IN", "OUT", (int)dir_columns, "LOG DIR", "NOW",
+					"PEAK", "END"));
 		}
 		has_heading = true;
 		add_broker(wr, &fc->brokers[i], id_columns, dir_columns);

@@ -48,12 +48,20 @@ static void insert(struct digest *all, const struct plan_finding *finding)
 	str_printf(result->findings[at].text, FORM_TEXT_MAX, "%.*s", FORM_TEXT_MAX - 1, text.s);
 }
 
+static bool is_about_layout(const struct plan_finding *finding)
+{
+	return str_same(finding->kind, "not-balanced") ||
+		str_same(finding->kind, "leaders-not-balanced") ||
+		str_same(finding->kind, "small-disks") || str_same(finding->kind, "more-racks");
+}
+
 /* Keeps the first finding of each kind, and counts the others. */
 static bool collect(const struct plan_finding *finding, void *ctx)
 {
 	struct digest *all = ctx;
 	struct goal_result *result = all->result;
-	bool explains_plan = result->totals.n_changed == 0 || finding->n_staying > 0;
+	bool explains_plan =
+		result->totals.n_changed == 0 || finding->n_staying > 0 || is_about_layout(finding);
 
 	if (finding->severity == SEVERITY_INFO && !explains_plan)
 		return true;

@@ -17,7 +17,8 @@ enum { DIR_COLUMNS_MAX = 13 };
 static const char *const titles[BAR_MEASURES] = { [MEASURE_SIZE] = "Size",
 	[MEASURE_LED] = "Bytes in per second",
 	[MEASURE_REPLICAS] = "Replicas",
-	[MEASURE_LEADERS] = "Preferred leaders" };
+	[MEASURE_LEADERS] = "Preferred leaders",
+	[MEASURE_LED_SIZE] = "Led bytes" };
 
 struct bar_row {
 	struct broker_bar bar;
@@ -53,6 +54,9 @@ static struct broker_bar bar_of(const struct forecast_broker *br, enum measure m
 		return (struct broker_bar){ br->id, led->now, led->final };
 	case MEASURE_REPLICAS:
 		return (struct broker_bar){ br->id, br->replicas_now, br->replicas_final };
+	case MEASURE_LED_SIZE:
+		return (struct broker_bar){ br->id, br->led_bytes[LAYOUT_BEFORE],
+			br->led_bytes[LAYOUT_AFTER] };
 	default:
 		return (struct broker_bar){ br->id, br->leaders_now, br->leaders_final };
 	}

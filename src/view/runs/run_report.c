@@ -13,9 +13,11 @@
 #include "core/reassign/plan_goal.h"
 #include "core/run/part.h"
 #include "core/run/run_counts.h"
+#include "core/run/run_layout.h"
 #include "core/run/unmet.h"
 #include "core/throttles/throttle_effect.h"
 #include "view/moves/run_text.h"
+#include "view/text/load_table.h"
 
 enum { COLUMNS = 78, LISTED_MAX = 50 };
 
@@ -202,6 +204,40 @@ static void put_unmet(struct run_reporter *rp)
 			put(rp, "", "%s", run_finding_text(fi, rp->ar));
 	}
 	plan_free(&unmet);
+}
+
+static void put_loads(struct run_reporter *rp, const struct plan_layout *layout)
+{
+	enum { ID_COLUMNS = 10 };
+
+	put_line(rp, load_table_heading(ID_COLUMNS, rp->ar));
+	for (size_t i = 0; i < rp->cl->n_brokers; i++) {
+		int32_t id = rp->cl->brokers[i]->id;
+
+		put_line(rp,
+			load_table_row(ID_COLUMNS, id, layout_load_of(layout, id, LAYOUT_BEFORE),
+				layout_load_of(layout, id, LAYOUT_AFTER), rp->ar));
+	}
+}
+
+static void put_layout(struct run_reporter *rp)
+{
+	const struct run *run = rp->run;
+
+	if (!rp->cl || !run->ended_at.ms || run->only_cancels || run->by_state[PART_DONE] == 0 ||
+		!cluster_assignments_are_whole(rp->cl))
+		return;
+	struct run_layout *rl = run_layout_new(run, rp->cl);
+	struct layout_verdict verdict = layout_verdict(rl->layout);
+
+	if (!rl->has_moved_since) {
+		begin_section(rp, "Brokers without and with this run, by the present sizes");
+		put_loads(rp, rl->layout);
+		for (enum layout_remark remark = 0; remark < LAYOUT_REMARKS; remark++)
+			if (verdict.has[remark])
+				put(rp, "", "%s", layout_text(rl->layout, remark, NULL, rp->ar));
+	}
+	run_layout_free(&rl);
 }
 
 static const char *rate_after(struct run_reporter *rp, const struct run_rate *rate)
@@ -451,6 +487,7 @@ void run_report(const struct run_entry *entry, struct run_options options, const
 
 	run_ticket(entry, cl, out);
 	put_unmet(&rp);
+	put_layout(&rp);
 	put_partitions(&rp, "Failed or refused", PART_REFUSED, PART_FAILED);
 	put_partitions(&rp, "Cancelled", PART_CANCELLED, PART_CANCELLED);
 	put_partitions(&rp, "In progress", PART_SUBMITTED, PART_IN_SYNC);

@@ -44,11 +44,16 @@ CLAIM(the_text_shows_each_affected_broker)
 	assert_string_equal(forecast_text(),
 		"Copy     191 MiB to 1 broker and between log dirs, at most 1 MB/s\n"
 		"Time     1m29s to 4m11s, longer if producers write (not measured)\n\n"
-		"BROKER    REPLICAS     LEADERS    IN   OUT LOG DIR             NOW  PEAK   END\n"
-		"     1         1>0         1>0     0   95M /d1                 10%   10%    0%\n"
-		"     2           2           1     0     0 /d1                 20%   20%   10%\n"
-		"                                           /d2                  0%   10%   10%\n"
-		"     4         0>1         0>1   95M     0 /d1                  0%   10%   10%\n");
+		"BROKER    REPLICAS     LEADERS       BYTES   LED BYTES\n"
+		"     1         1>0         1>0       95M>0       95M>0\n"
+		"     2           2           1        191M         95M\n"
+		"     3           1           0         95M           0\n"
+		"     4         0>1         0>1       0>95M       0>95M\n\n"
+		"BROKER    IN   OUT LOG DIR             NOW  PEAK   END\n"
+		"     1     0   95M /d1                 10%   10%    0%\n"
+		"     2     0     0 /d1                 20%   20%   10%\n"
+		"                   /d2                  0%   10%   10%\n"
+		"     4   95M     0 /d1                  0%   10%   10%\n");
 }
 
 CLAIM(a_throttle_is_echoed_in_the_unit_that_was_typed)
@@ -66,9 +71,9 @@ CLAIM(a_long_path_is_cut_with_an_ellipsis)
 
 	set("t", 0, "4,2");
 	fc = forecast();
-	fc.brokers[0].dirs[0].path = "/var/lib/kafka/volumes/first/data";
+	fc.brokers[0].dirs[0].path = "/var/lib/kafka/volumes/of-the-first-controller/data";
 	fc.brokers[0].n_dirs = 1;
-	assert_non_null(strstr(forecast_lines(&fc, ar).v[4].text, "…"));
+	assert_non_null(strstr(joined(forecast_lines(&fc, ar)), "…"));
 }
 
 CLAIM(the_console_shows_the_bytes_of_every_broker_before_and_after)

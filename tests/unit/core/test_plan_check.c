@@ -500,7 +500,7 @@ CLAIM(filling_an_empty_broker_is_a_warning_unless_the_goal_names_it)
 	plan->goal = plan_goal_read("drain 1", plan->ar);
 	assert_list("4,2", "W:empty-target", "broker 4");
 	plan->goal = plan_goal_read("add 4", plan->ar);
-	assert_found("", "");
+	assert_found("I:not-balanced", "");
 }
 
 CLAIM(dropping_all_in_sync_replicas_is_a_warning)
@@ -755,12 +755,13 @@ CLAIM(a_successor_that_the_goal_bars_is_not_called_missing)
 
 CLAIM(an_edit_against_a_limit_of_the_goal_is_a_warning)
 {
-	plan->goal = plan_goal_read("rebalance --exclude-brokers 3", plan->ar);
+	plan->goal = plan_goal_read("rebalance --tolerance 100 --exclude-brokers 3", plan->ar);
 	assert_list("1,3", "W:goal-missed", "doesn't allow it as a target");
 	assert_list("1,4", "", "");
 	plan->goal = plan_goal_read("to 2,4 --topic t", plan->ar);
 	assert_list("1,4", "W:goal-missed", "Broker 1 gets a replica");
-	plan->goal = plan_goal_read("rebalance --exclude-log-dirs 3:/d1,4:/d1,4:/d2", plan->ar);
+	plan->goal = plan_goal_read(
+		"rebalance --tolerance 100 --exclude-log-dirs 3:/d1,4:/d1,4:/d2", plan->ar);
 	assert_list("1,3/d1", "W:goal-missed", "log dir that the goal excludes");
 	assert_list("1,4", "W:goal-missed", "log dir that the goal excludes");
 	assert_list("1,3/d2", "", "");

@@ -825,9 +825,7 @@ static void each_goal_is_checked_at_the_end(void **state)
 			false },
 		{ "spread-leaders --topic t",
 			"Each broker has 0 to 2 preferred leaders of topic t.", false },
-		{ "rebalance --exclude-brokers 2 and --demote 2",
-			"Each broker has 1 to 2 preferred leaders and 1 to 2 replicas with 1.0 KiB "
-			"to 2.0 KiB, at most 33.3 % from the mean. Broker 2 leads no partition.",
+		{ "rebalance --exclude-brokers 2 and --demote 2", "Broker 2 leads no partition.",
 			false },
 	};
 

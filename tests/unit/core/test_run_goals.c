@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "core/goals/goal.h"
 #include "core/run/reversal.h"
+#include "core/run/run_layout.h"
 #include "core/run/unmet.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
@@ -227,6 +228,26 @@ static void a_finished_balance_says_whether_it_is_met(void **state)
 	assert_false(is_balanced);
 }
 
+static void the_report_shows_each_broker_and_what_stays_uneven(void **state)
+{
+	carry_out("drain 3");
+	struct run *run = carry_out("add 3 --max-bytes 100kB");
+	struct run_layout *rl = run_layout_new(run, cl);
+
+	assert_false(rl->has_moved_since);
+	assert_int_equal(layout_load_of(rl->layout, 3, LAYOUT_BEFORE).bytes, 0);
+	assert_int_equal(layout_load_of(rl->layout, 3, LAYOUT_AFTER).bytes, 100000);
+	assert_non_null(strstr(layout_text(rl->layout, REMARK_UNEVEN, NULL, run->ar),
+		"After the run, broker 3 has 98 KiB (0 B before), but its fair share is 391 KiB. "
+		"--max-bytes allows only 98 KiB."));
+	assert_non_null(strstr(goal_result(run, cl), "Still uneven: bytes"));
+	run_layout_free(&rl);
+	carry_out("drain 3");
+	rl = run_layout_new(run, cl);
+	assert_true(rl->has_moved_since);
+	run_layout_free(&rl);
+}
+
 static bool is_held_back(struct driver *driver, const struct run_facts *facts)
 {
 	struct command *cm = driver_step(driver, facts);
@@ -285,6 +306,7 @@ UNIT_MAIN()
 		TEST(the_advice_to_exclude_topics_can_be_followed),
 		TEST(the_advice_for_many_topics_has_no_placeholder),
 		TEST(a_finished_balance_says_whether_it_is_met),
+		TEST(the_report_shows_each_broker_and_what_stays_uneven),
 		TEST(small_partitions_that_follow_large_ones_say_so),
 		TEST(only_small_partitions_start_together_before_writes_are_measured),
 	};

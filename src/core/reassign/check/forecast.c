@@ -120,6 +120,12 @@ static void add_loads(struct forecast_broker *out, const struct plan_check *ck,
 	out->id = br->id;
 	out->replicas_now = br->replicas;
 	out->replicas_final = (uint32_t)loads_final_replicas(ck->loads, br);
+	for (enum layout_side side = 0; side < LAYOUT_SIDES; side++) {
+		struct layout_load load = layout_load_of(ck->layout, br->id, side);
+
+		out->bytes[side] = load.bytes;
+		out->led_bytes[side] = load.led_bytes;
+	}
 	out->is_affected = n_added || n_removed || loads_count(ck->loads, br->id, STEP_DIR_IN);
 	for (enum broker_rate kind = 0; kind < BROKER_RATES; kind++)
 		out->rates[kind] = ck->measured > 0 ? loads_rate(ck->loads, br->id, kind)

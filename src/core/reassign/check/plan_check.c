@@ -5,6 +5,7 @@
 
 #include "base/array.h"
 #include "base/map.h"
+#include "base/minmax.h"
 #include "base/str.h"
 #include "core/pattern/pattern.h"
 #include "core/rates/rates.h"
@@ -225,6 +226,8 @@ void plan_check_free(struct plan_check **pp)
 	plan_free(&ck->requested);
 	map_free(&ck->topics, map_free_block);
 	loads_free(&ck->loads);
+	layout_free(&ck->layout);
+	layout_free(&ck->next_layout);
 	ids_fini(&ck->racks);
 	pattern_free(&ck->accepted);
 	defaults_free(&ck->defaults);
@@ -271,6 +274,9 @@ void plan_check_set(
 			remove_row(ck, at);
 	}
 	count_inherited(ck, topic, partition, 1);
+	layout_edit(ck->layout, topic, partition, entry);
+	if (ck->next_layout)
+		layout_edit(ck->next_layout, topic, partition, entry);
 }
 
 /* The entries and rows that plan_check_set_many has taken from the check and not yet put back. */
@@ -370,16 +376,32 @@ void plan_check_later(struct plan_check *ck)
 	if (ck->measured > 0)
 		loads_read_rates(ck->loads, ck->fa);
 	ck->n_due = ck->n_rows;
+	layout_free(&ck->next_layout);
+	ck->next_layout = layout_new(ck->plan, ck->fa);
+}
+
+/* A partition of the layout costs much less than an entry. */
+static void read_layout(struct plan_check *ck, size_t n_entries)
+{
+	enum { PARTITIONS_PER_ENTRY = 4 };
+	size_t n = MIN(n_entries, SIZE_MAX / PARTITIONS_PER_ENTRY) * PARTITIONS_PER_ENTRY;
+
+	if (!ck->next_layout || layout_work(ck->next_layout, n))
+		return;
+	layout_free(&ck->layout);
+	ck->layout = ck->next_layout;
+	ck->next_layout = NULL;
 }
 
 bool plan_check_work(struct plan_check *ck, size_t n_entries)
 {
+	read_layout(ck, n_entries);
 	for (; ck->n_due > 0 && n_entries > 0; ck->n_due--, n_entries--) {
 		if (ck->next >= ck->n_rows)
 			ck->next = 0;
 		update_row(ck, ck->next++);
 	}
-	return ck->n_due > 0;
+	return ck->n_due > 0 || ck->next_layout;
 }
 
 void plan_check_all(struct plan_check *ck)

@@ -114,6 +114,10 @@ struct plan_check {
 	size_t by_severity[SEVERITY_ERROR + 1], by_mark[MARKS], by_difference[DEFAULTS];
 	uint64_t bytes;
 	struct plan_loads *loads;
+
+	struct plan_layout *layout;      /* of the last complete pass */
+	struct plan_layout *next_layout; /* that plan_check_work is reading; may be NULL */
+	const struct plan_marks *pins;   /* may be NULL */
 };
 
 /* Sums of sizes are unsigned, so that absurd sizes can't overflow. This reads such a sum. */
@@ -190,6 +194,7 @@ void report_brokers(struct report *rp, enum kind kind, struct ids *brokers, cons
 int32_t first_in_rack(const struct cluster *cl, const int32_t *ids, size_t n, const char *rack);
 void check_entry_rules(struct report *rp, const struct entry_diff *df);
 void check_whole_rules(struct report *rp, const struct plan_check *ck);
+bool gathers_leaders(const struct plan_check *ck);
 /* Apart from the other rules, because it comes first among the warnings. */
 void check_named_dirs(struct report *rp, const struct plan_check *ck);
 
@@ -206,6 +211,9 @@ void check_whole_defaults(struct report *rp, const struct plan_check *ck);
 /* plan_check_goal.c */
 void check_entry_goal(struct report *rp, const struct entry_diff *df);
 void check_whole_goal(struct report *rp, const struct plan_check *ck);
+
+/* plan_check_layout.c */
+void check_layout_rules(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_throttle.c */
 void throttle_facts_read(struct throttle_facts *tf, const struct cluster *cl);

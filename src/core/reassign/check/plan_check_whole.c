@@ -107,20 +107,28 @@ static void check_fewer_replicas(struct report *rp, const struct plan_check *ck)
 }
 
 /* One broker gets all the leaders, or most of them and twice as many as any broker has now. */
-static void check_leader_spread(struct report *rp, const struct plan_check *ck)
+bool gathers_leaders(const struct plan_check *ck)
 {
 	enum { FEW_LEADERS = 2 };
 	struct leader_spread spread = loads_leader_spread(ck->loads);
 	size_t n = spread.n_then;
 
-	if (ck->plan->goal.sets_leaders || n <= FEW_LEADERS || n <= spread.most_now ||
-		(n < spread.total && (n * 2 <= spread.total || n < spread.most_now * 2)))
+	if (ck->plan->goal.sets_leaders || n <= FEW_LEADERS || n <= spread.most_now)
+		return false;
+	return n >= spread.total || (n * 2 > spread.total && n >= spread.most_now * 2);
+}
+
+static void check_leader_spread(struct report *rp, const struct plan_check *ck)
+{
+	struct leader_spread spread = loads_leader_spread(ck->loads);
+
+	if (!gathers_leaders(ck))
 		return;
 	REPORT(rp, KIND_LEADERS_ON_ONE_BROKER, spread.broker, NULL,
 		"Broker %d becomes the preferred leader of %zu of the plan's %s, and gets "
 		"their client traffic. The first broker of a list leads, so vary the "
 		"order.",
-		spread.broker, n, partitions_text(rp, spread.total));
+		spread.broker, spread.n_then, partitions_text(rp, spread.total));
 }
 
 /* The only rule that reads the entries, through the forecast. */
@@ -405,6 +413,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 {
 	check_sizes_apply(rp, ck->fa);
 	check_whole_goal(rp, ck);
+	check_layout_rules(rp, ck);
 	if (ck->n_rows == 0)
 		return;
 	check_other_cluster(rp, ck);

@@ -7,6 +7,7 @@
 #include "core/configs/metadata_log.h"
 #include "core/goals/goal.h"
 #include "core/run/part.h"
+#include "core/run/run_layout.h"
 #include "core/run/unmet.h"
 #include "goal_state.h"
 
@@ -234,7 +235,7 @@ static bool has_partial_size(const struct run *run, const struct cluster *cl)
 	return false;
 }
 
-/* Only the goal knows its bands, so it plans again. The run's topics stand for a selection. */
+/* Only the goal can judge traffic or single topics. The run's topics stand for a selection. */
 static bool plan_again(
 	const struct run *run, const struct cluster *cl, struct goal goal, bool *is_balanced)
 {
@@ -261,7 +262,16 @@ bool goal_check_balance(const struct run *run, const struct cluster *cl, bool *i
 {
 	const struct goal *goal = run->goal.only;
 
-	return run->ended_at.ms && goal && goal_is_balance(goal->kind) && !goal->had_replicas &&
-		cluster_assignments_are_whole(cl) && !has_partial_size(run, cl) &&
-		plan_again(run, cl, *goal, is_balanced);
+	if (!run->ended_at.ms || !goal || !goal_is_balance(goal->kind) || goal->had_replicas)
+		return false;
+	if (!cluster_assignments_are_whole(cl) || has_partial_size(run, cl))
+		return false;
+	if (goal->by_traffic || goal->had_selection)
+		return plan_again(run, cl, *goal, is_balanced);
+	struct run_layout *rl = run_layout_new(run, cl);
+	struct layout_verdict verdict = layout_verdict(rl->layout);
+
+	run_layout_free(&rl);
+	*is_balanced = verdict.meets_tolerance;
+	return !verdict.lacks_sizes || goal_only_reorders(goal->kind);
 }

@@ -6,8 +6,10 @@
 #include "goal_state.h"
 
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/run/run_layout.h"
 
 enum { NAMED_TOPICS_MAX = 3 };
 
@@ -179,55 +181,28 @@ static void put_freed(struct strbuf *out, struct goal_check *ck, const struct go
 
 /* ---- balance ---- */
 
-enum { BYTES, REPLICAS, LEADERS, MEASURES };
-
-struct broker_tally {
-	int64_t (*brokers)[MEASURES];
-	bool has_unsized;
-};
-
-static void add_topic(struct broker_tally *ta, const struct cluster *cl, const struct topic *tp)
-{
-	for (size_t p = 0; p < tp->n_parts; p++) {
-		const struct partition *pt = &tp->parts[p];
-		int64_t bytes = plan_partition_bytes(cl, tp, pt);
-
-		ta->has_unsized |= bytes < 0 && !(pt->flags & PT_OFFLINE);
-		for (size_t i = 0; i < pt->n_replicas; i++) {
-			int64_t *sums = ta->brokers[cluster_broker_place(cl, pt->ids[i])];
-
-			if (!cluster_broker_find(cl, pt->ids[i]))
-				continue;
-			sums[BYTES] = disk_bytes_plus(sums[BYTES], bytes);
-			sums[REPLICAS]++;
-			sums[LEADERS] += i == 0;
-		}
-	}
-}
+enum { REPLICAS, LEADERS, COUNTS };
 
 struct broker_range {
 	int64_t least, most;
-	double mean;
 };
 
-static struct broker_range range_of(const struct goal_check *ck, const struct goal *goal,
-	const struct broker_tally *ta, int measure)
+static struct broker_range range_of(
+	const struct goal_check *ck, const struct goal *goal, int64_t (*counts)[COUNTS], int what)
 {
 	struct broker_range range = { .least = INT64_MAX };
-	size_t n = 0;
 
 	for (size_t i = 0; i < ck->cl->n_brokers; i++) {
 		const struct broker *br = ck->cl->brokers[i];
-		int64_t value = ta->brokers[i][measure];
 
 		if (!br->up || br->replicas == 0 || goal_excludes(goal, br->id) ||
-			(goal->kind == GOAL_SPREAD_LEADERS && ta->brokers[i][REPLICAS] == 0))
+			(goal->kind == GOAL_SPREAD_LEADERS && counts[i][REPLICAS] == 0))
 			continue;
-		range.least = value < range.least ? value : range.least;
-		range.most = value > range.most ? value : range.most;
-		range.mean += ((double)value - range.mean) / (double)++n;
+		range.least = MIN(range.least, counts[i][what]);
+		range.most = MAX(range.most, counts[i][what]);
 	}
-	return n > 0 ? range : (struct broker_range){ 0 };
+	range.least = MIN(range.least, range.most);
+	return range;
 }
 
 static const char *range_text(
@@ -240,42 +215,56 @@ static const char *range_text(
 		: arena_printf(ck->ar, "%s to %s", UNITS_COUNT(range.least), most);
 }
 
-/* Of one topic, or of all if `tp` is NULL. Sizes keep changing, so a balance is never missed. */
-static void put_balance(struct strbuf *out, const struct goal_check *ck, const struct goal *goal,
+static void put_topic(struct strbuf *out, const struct goal_check *ck, const struct goal *goal,
 	const struct topic *tp)
 {
-	size_t n = ck->cl->n_brokers + 1;
-	struct broker_tally ta = { .brokers = mem_array(n, sizeof(*ta.brokers)) };
+	int64_t(*counts)[COUNTS] = mem_array(ck->cl->n_brokers + 1, sizeof(*counts));
 
-	for (size_t t = 0; t < (tp ? 1 : ck->cl->n_topics); t++)
-		add_topic(&ta, ck->cl, tp ? tp : ck->cl->topics[t]);
-	struct broker_range bytes = range_of(ck, goal, &ta, BYTES);
-	double above = (double)bytes.most - bytes.mean, below = bytes.mean - (double)bytes.least;
+	for (size_t p = 0; p < tp->n_parts; p++)
+		for (size_t i = 0; i < tp->parts[p].n_replicas; i++) {
+			size_t at = plan_broker_index(ck->cl, tp->parts[p].ids[i]);
 
+			counts[at][REPLICAS]++;
+			counts[at][LEADERS] += i == 0;
+		}
 	strbuf_printf(out, " Each broker has %s",
-		range_text(ck, range_of(ck, goal, &ta, LEADERS), "preferred leader"));
+		range_text(ck, range_of(ck, goal, counts, LEADERS), "preferred leader"));
 	if (goal->kind != GOAL_SPREAD_LEADERS)
 		strbuf_printf(out, " and %s",
-			range_text(ck, range_of(ck, goal, &ta, REPLICAS), "replica"));
-	if (tp)
-		strbuf_printf(out, " of topic %s", tp->name);
-	if (goal->kind != GOAL_SPREAD_LEADERS && !ta.has_unsized && bytes.most > 0)
-		strbuf_printf(out, " with %s to %s, at most %.1f %% from the mean",
-			UNITS_BYTES(bytes.least), UNITS_BYTES(bytes.most),
-			100 * (above > below ? above : below) / bytes.mean);
-	strbuf_put(out, ".");
-	mem_free(&ta.brokers);
+			range_text(ck, range_of(ck, goal, counts, REPLICAS), "replica"));
+	strbuf_printf(out, " of topic %s.", tp->name);
+	mem_free(&counts);
 }
 
+static void put_totals(struct strbuf *out, const struct goal_check *ck, const struct goal *goal)
+{
+	struct run_layout *rl = run_layout_new(ck->run, ck->cl);
+	const char *uneven = layout_uneven_names(rl->layout, ck->ar);
+
+	if (*uneven)
+		strbuf_printf(out, " Still uneven: %s.", uneven);
+	else if (goal->kind == GOAL_SPREAD_LEADERS)
+		strbuf_put(out, " The preferred leaders are even.");
+	else if (layout_verdict(rl->layout).has_sizes)
+		strbuf_put(out, " The brokers are even.");
+	else
+		strbuf_put(out, " The brokers are even in their numbers of replicas and leaders.");
+	run_layout_free(&rl);
+}
+
+/* Sizes keep changing, so an uneven result doesn't count as a missed goal. */
 static void put_balances(struct strbuf *out, const struct goal_check *ck, const struct goal *goal)
 {
 	size_t n_topics = 0;
 
 	for (size_t at = 0; goal->had_selection && at < ck->run->n_parts; at++)
 		if (topic_at(ck, at) && n_topics++ < NAMED_TOPICS_MAX)
-			put_balance(out, ck, goal, topic_at(ck, at));
-	if (n_topics == 0 || n_topics > NAMED_TOPICS_MAX)
-		put_balance(out, ck, goal, NULL);
+			put_topic(out, ck, goal, topic_at(ck, at));
+	if (n_topics > 0 && n_topics <= NAMED_TOPICS_MAX)
+		return;
+	/* A later goal of the same plan may have undone the balance on purpose. */
+	if (goal == &ck->run->goal.v[ck->run->goal.n - 1])
+		put_totals(out, ck, goal);
 }
 
 void goal_put_state(struct strbuf *out, struct goal_check *ck, const struct goal *goal)
