@@ -394,8 +394,10 @@ static void a_row_with_a_replica_in_a_hidden_column_is_marked(void **state)
 
 static void the_forecast_has_room_for_long_ids_and_tells_long_paths_apart(void **state)
 {
-	struct forecast_dir dirs[] = { { .path = "/mnt/disk1/kafka-logs", .now = 1, .logs = 1 },
-		{ .path = "/mnt/disk10/kafka-logs", .final = 9 } };
+	struct forecast_dir dirs[] = {
+		{ .path = "/mnt/disk1/kafka-logs/of-the-production-cluster", .now = 1, .logs = 1 },
+		{ .path = "/mnt/disk10/kafka-logs/of-the-production-cluster", .final = 9 }
+	};
 	struct forecast_broker broker = {
 		.id = 2000000000, .dirs = dirs, .n_dirs = 2, .is_affected = true
 	};
