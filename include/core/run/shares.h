@@ -10,7 +10,7 @@
 #include "core/throttles/throttle_effect.h"
 
 /* Brokers are indexes below n_brokers. Rates are bytes per second. */
-struct shares {
+struct rate_shares {
 	int64_t throttle;
 	bool is_final; /* nothing will adjust the rates when a copy ends */
 	size_t n_brokers;
@@ -33,13 +33,13 @@ struct shares {
 	} * brokers;
 };
 
-void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final);
-void shares_fini(struct shares *sh);
-void shares_add_copy(struct shares *sh, struct share_copy copy);
+void shares_init(struct rate_shares *sh, size_t n_brokers, int64_t throttle, bool is_final);
+void shares_fini(struct rate_shares *sh);
+void shares_add_copy(struct rate_shares *sh, struct share_copy copy);
 /* Fills in `brokers`, so that no broker sends or receives more than its limit. */
-void shares_divide_rate(struct shares *sh);
+void shares_divide_rate(struct rate_shares *sh);
 enum share_limit { SHARE_ADMITTED, SHARE_WRITES, SHARE_FETCHES };
 /* Keeps the copies from index `first` on only if each rate is enough for them. */
-enum share_limit shares_admit(struct shares *sh, size_t first);
+enum share_limit shares_admit(struct rate_shares *sh, size_t first);
 
 #endif

@@ -11,34 +11,34 @@
  */
 enum { FETCH_SECONDS = 2 };
 
-void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final)
+void shares_init(struct rate_shares *sh, size_t n_brokers, int64_t throttle, bool is_final)
 {
-	*sh = (struct shares){ throttle, is_final, n_brokers,
+	*sh = (struct rate_shares){ throttle, is_final, n_brokers,
 		.brokers = mem_array(n_brokers, sizeof(*sh->brokers)) };
 	sh->limits = mem_array(n_brokers, sizeof(*sh->limits));
 	for (size_t i = 0; i < n_brokers; i++)
 		sh->limits[i].in = sh->limits[i].out = throttle;
 }
 
-void shares_fini(struct shares *sh)
+void shares_fini(struct rate_shares *sh)
 {
 	mem_free(&sh->copies);
 	mem_free(&sh->limits);
 	mem_free(&sh->brokers);
 }
 
-void shares_add_copy(struct shares *sh, struct share_copy copy)
+void shares_add_copy(struct rate_shares *sh, struct share_copy copy)
 {
 	*array_push(sh->copies, sh->n, sh->cap) = copy;
 }
 
-static bool may_end_unseen(const struct shares *sh, const struct share_copy *copy)
+static bool may_end_unseen(const struct rate_shares *sh, const struct share_copy *copy)
 {
 	return sh->is_final || copy->may_end_unseen;
 }
 
 /* Assumes each leader's worst case: other leaders' copies have ended, if they may end unseen. */
-static void add_demands(struct shares *sh)
+static void add_demands(struct rate_shares *sh)
 {
 	uint32_t *n_unseen = NULL; /* by leader, then by target */
 
@@ -62,7 +62,7 @@ static void add_demands(struct shares *sh)
 	mem_free(&n_unseen);
 }
 
-void shares_divide_rate(struct shares *sh)
+void shares_divide_rate(struct rate_shares *sh)
 {
 	struct broker_share *brokers = memset(sh->brokers, 0, sh->n_brokers * sizeof(*brokers));
 
@@ -117,7 +117,7 @@ static enum share_limit limit_of(
 	return SHARE_ADMITTED;
 }
 
-enum share_limit shares_admit(struct shares *sh, size_t first)
+enum share_limit shares_admit(struct rate_shares *sh, size_t first)
 {
 	enum share_limit limit = SHARE_ADMITTED;
 	size_t n = sh->n;

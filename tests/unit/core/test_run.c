@@ -24,7 +24,7 @@ static struct run_facts facts;
 static struct plan *plan;
 static struct run *run;
 static struct driver *driver;
-static struct shares sh;
+static struct rate_shares sh;
 
 static int set_up(void **state)
 {

@@ -406,7 +406,7 @@ void needs_hasten_sizes(struct driver *dr);
 void schedule_tasks(struct driver *dr);
 void schedule_note_arrival(struct driver *dr, const struct task *task);
 /* The listed copies in progress, and optionally those that are about to start. */
-void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting);
+void schedule_shares(struct driver *dr, struct rate_shares *sh, bool with_waiting);
 
 /* settings.c, rates.c and lists.c add what differs to `cm`, and mark tasks that lack a throttle. */
 struct setting_memo *setting_memo(
@@ -440,7 +440,7 @@ const char *measure_gate(
 /* outflow.c. Call it after measure_step. */
 void outflows_step(struct driver *dr);
 /* Lowers the limits of the leaders that are ahead of the throttle. */
-void outflows_limit(struct driver *dr, struct shares *sh);
+void outflows_limit(struct driver *dr, struct rate_shares *sh);
 
 /* pace.c. pace_begin reads the groups to give way to. Only rounds after `round` count. */
 void pace_begin(struct driver *dr, uint32_t round);

@@ -48,7 +48,7 @@ void outflows_step(struct driver *dr)
 	}
 }
 
-static bool has_several_targets(const struct shares *sh, size_t leader)
+static bool has_several_targets(const struct rate_shares *sh, size_t leader)
 {
 	const struct share_copy *first = NULL;
 
@@ -63,7 +63,7 @@ static bool has_several_targets(const struct shares *sh, size_t leader)
 	return false;
 }
 
-void outflows_limit(struct driver *dr, struct shares *sh)
+void outflows_limit(struct driver *dr, struct rate_shares *sh)
 {
 	for (size_t i = 0; i < dr->cl->n_brokers; i++) {
 		double lead = drive_broker(dr, dr->cl->brokers[i]->id)->outflow.lead;

@@ -151,7 +151,7 @@ static void ignore_unimproved(struct driver *dr)
 /* The throttle at which each running copy still gains on its producers. INT64_MAX: none runs. */
 static int64_t lowest_useful(struct driver *dr)
 {
-	struct shares sh;
+	struct rate_shares sh;
 	double lowest = 0;
 
 	schedule_shares(dr, &sh, false);

@@ -533,7 +533,7 @@ static void hold_task(struct driver *dr, struct task *task, const struct rate_vi
 }
 
 static void note_rates_in_force(
-	struct driver *dr, const struct rate_view *views, const struct shares *sh)
+	struct driver *dr, const struct rate_view *views, const struct rate_shares *sh)
 {
 	for (size_t i = 0; i < dr->cl->n_brokers; i++)
 		if (sh->brokers[i].rate && views[i].memo && !views[i].memo->barrier.is_in_force)
@@ -542,7 +542,7 @@ static void note_rates_in_force(
 }
 
 static void reconcile_setting(struct driver *dr, struct command *cm, enum throttle_setting setting,
-	const struct shares *sh)
+	const struct rate_shares *sh)
 {
 	struct run *run = dr->run;
 	int64_t throttle = run->mode == RUN_PAUSED ? RUN_PAUSE_RATE : run_throttle(run, setting);
@@ -585,7 +585,7 @@ static void reconcile_setting(struct driver *dr, struct command *cm, enum thrott
 
 void rates_reconcile(struct driver *dr, struct command *cm)
 {
-	struct shares sh, sent;
+	struct rate_shares sh, sent;
 
 	dr->late_broker = BROKER_NONE;
 	/* The rates must hold before and after the next partitions start. */

@@ -34,7 +34,7 @@ struct candidate {
 struct part_choice {
 	struct driver *dr;
 	struct load *load;
-	struct shares shares;
+	struct rate_shares shares;
 	int64_t n_free, n_free_small; /* slots */
 	size_t n_blocked;
 	bool is_measuring; /* the writes to some large candidate */
@@ -75,7 +75,7 @@ static bool copies_may_end_unseen(const struct driver *dr, const struct task *ta
 	return !task->tp || (n > 1 && cluster_isr_delay(dr->cl) > 0);
 }
 
-static void add_shares(const struct driver *dr, struct shares *sh, const struct task *task)
+static void add_shares(const struct driver *dr, struct rate_shares *sh, const struct task *task)
 {
 	const struct cluster *cl = dr->cl;
 	/* Copies without a known leader share the index after the last broker. */
@@ -99,7 +99,7 @@ static void add_shares(const struct driver *dr, struct shares *sh, const struct 
 	}
 }
 
-void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting)
+void schedule_shares(struct driver *dr, struct rate_shares *sh, bool with_waiting)
 {
 	const struct cluster *cl = dr->cl;
 
@@ -128,7 +128,7 @@ void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting)
 /* Gives the partition's copies their shares. If the rates are too low for that, it says why. */
 static const char *take_shares(struct part_choice *ch, const struct task *task)
 {
-	struct shares *sh = &ch->shares;
+	struct rate_shares *sh = &ch->shares;
 	size_t first = sh->n;
 
 	if (!sh->throttle || sh->is_final)
