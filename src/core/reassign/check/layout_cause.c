@@ -14,7 +14,7 @@
 /* The partition can't help, whatever is allowed. */
 static const enum obstacle NO_HELP = OBSTACLES;
 
-struct search {
+struct cause_search {
 	const struct plan_layout *lay;
 	const struct uneven_case *it;
 	const struct layout_gauge *gauge;
@@ -41,13 +41,13 @@ static enum obstacle harder(enum obstacle a, enum obstacle b)
 	return a > b ? a : b;
 }
 
-static int64_t weight_of(const struct search *se, const struct layout_part *part)
+static int64_t weight_of(const struct cause_search *se, const struct layout_part *part)
 {
 	return measure_is_in_bytes(se->gauge->measure) ? part->bytes : 1;
 }
 
 /* What a place has above its ideal. 0 if it takes no part. */
-static double surplus_at(const struct search *se, int place)
+static double surplus_at(const struct cause_search *se, int place)
 {
 	if (place == NO_PLACE || se->gauge->ideals[LAYOUT_AFTER][place] < 0)
 		return 0;
@@ -55,7 +55,8 @@ static double surplus_at(const struct search *se, int place)
 		se->gauge->ideals[LAYOUT_AFTER][place];
 }
 
-static bool overshoots(const struct search *se, const struct layout_part *part, int from, int to)
+static bool overshoots(
+	const struct cause_search *se, const struct layout_part *part, int from, int to)
 {
 	double gap = surplus_at(se, from) - surplus_at(se, to);
 
@@ -64,8 +65,8 @@ static bool overshoots(const struct search *se, const struct layout_part *part, 
 
 /* ---- leaders ---- */
 
-static enum obstacle obstacle_to_leading(
-	const struct search *se, const struct layout_part *part, const struct layout_replica *next)
+static enum obstacle obstacle_to_leading(const struct cause_search *se,
+	const struct layout_part *part, const struct layout_replica *next)
 {
 	int leader = part->lists[LAYOUT_AFTER].v[0].node;
 
@@ -74,7 +75,8 @@ static enum obstacle obstacle_to_leading(
 	return next->can_lead ? OBSTACLE_NONE : OBSTACLE_OUT_OF_SYNC;
 }
 
-static enum obstacle obstacle_to_order(const struct search *se, const struct layout_part *part)
+static enum obstacle obstacle_to_order(
+	const struct cause_search *se, const struct layout_part *part)
 {
 	struct replica_list list = part->lists[LAYOUT_AFTER];
 	enum obstacle best = OBSTACLE_NO_REPLICA;
@@ -98,7 +100,8 @@ static enum obstacle obstacle_to_order(const struct search *se, const struct lay
 	return best;
 }
 
-static enum obstacle obstacle_to_sending(const struct search *se, const struct layout_part *part)
+static enum obstacle obstacle_to_sending(
+	const struct cause_search *se, const struct layout_part *part)
 {
 	struct replica_list before = part->lists[LAYOUT_BEFORE];
 	enum obstacle best = OBSTACLE_NO_REPLICA;
@@ -146,7 +149,7 @@ static bool crowds_rack(const struct plan_layout *lay, struct replica_list list,
 }
 
 static enum obstacle obstacle_to_copy(
-	const struct search *se, const struct layout_part *part, int from, int to)
+	const struct cause_search *se, const struct layout_part *part, int from, int to)
 {
 	const struct plan_layout *lay = se->lay;
 	const struct goal *goal = lay->goal;
@@ -185,7 +188,7 @@ static bool is_copied(const struct layout_part *part, const struct layout_replic
 	return !old || old->dir != re->dir;
 }
 
-static enum obstacle obstacle_to_move(const struct search *se, const struct layout_part *part)
+static enum obstacle obstacle_to_move(const struct cause_search *se, const struct layout_part *part)
 {
 	struct replica_list list = part->lists[LAYOUT_AFTER];
 	enum obstacle best = NO_HELP;
@@ -210,7 +213,8 @@ static enum obstacle obstacle_to_move(const struct search *se, const struct layo
 /* ---- all partitions ---- */
 
 /* What keeps the whole partition as it is. */
-static enum obstacle obstacle_to_change(const struct search *se, const struct layout_part *part)
+static enum obstacle obstacle_to_change(
+	const struct cause_search *se, const struct layout_part *part)
 {
 	struct replica_list list = part->lists[LAYOUT_AFTER];
 	bool only_reorders = se->lay->goal && goal_only_reorders(se->lay->goal->kind);
@@ -227,7 +231,7 @@ static enum obstacle obstacle_to_change(const struct search *se, const struct la
 	return OBSTACLE_NONE;
 }
 
-static void add_part(struct search *se, const struct layout_part *part)
+static void add_part(struct cause_search *se, const struct layout_part *part)
 {
 	enum obstacle obstacle = NO_HELP;
 
@@ -250,7 +254,7 @@ static void add_part(struct search *se, const struct layout_part *part)
 }
 
 /* The text of a goal doesn't have the whole selection, but the plan's topics belong to it. */
-static bool is_selected(const struct search *se, const char *topic)
+static bool is_selected(const struct cause_search *se, const char *topic)
 {
 	const struct plan *plan = se->lay->plan;
 
@@ -263,7 +267,7 @@ static bool is_selected(const struct search *se, const char *topic)
 	return at < plan->n && str_same(plan->v[at].topic, topic);
 }
 
-static void add_topic(struct search *se, const struct layout_topic *topic)
+static void add_topic(struct cause_search *se, const struct layout_topic *topic)
 {
 	bool is_large = topic->spread && topic->spread->is_large;
 
@@ -278,7 +282,7 @@ static void add_topic(struct search *se, const struct layout_topic *topic)
 }
 
 /* A partition that is alone more than its place may have. It also leaves too little for others. */
-static bool is_giant(const struct search *se, const struct layout_part *part)
+static bool is_giant(const struct cause_search *se, const struct layout_part *part)
 {
 	struct replica_list list = part->lists[LAYOUT_AFTER];
 	int n = se->gauge->measure == MEASURE_LED ? 1 : list.n;
@@ -298,7 +302,7 @@ static bool is_giant(const struct search *se, const struct layout_part *part)
 	return false;
 }
 
-static struct uneven_cause find_giant(const struct search *se)
+static struct uneven_cause find_giant(const struct cause_search *se)
 {
 	const struct plan_layout *lay = se->lay;
 	struct uneven_cause giant = { .obstacle = OBSTACLE_GIANT };
@@ -317,7 +321,7 @@ static struct uneven_cause find_giant(const struct search *se)
 	return giant;
 }
 
-static struct uneven_cause choose_cause(const struct search *se)
+static struct uneven_cause choose_cause(const struct cause_search *se)
 {
 	const struct goal *goal = se->lay->goal;
 	enum obstacle heaviest = OBSTACLE_NONE;
@@ -344,7 +348,7 @@ static struct uneven_cause choose_cause(const struct search *se)
 struct uneven_cause layout_cause(const struct plan_layout *lay, const struct plan_marks *pins)
 {
 	const struct uneven_case *it = &lay->worst;
-	struct search se = { .lay = lay, .it = it, .gauge = &it->gauge, .pins = pins };
+	struct cause_search se = { .lay = lay, .it = it, .gauge = &it->gauge, .pins = pins };
 	int64_t value = it->gauge.values[LAYOUT_AFTER][it->place];
 
 	if (it->gauge.measure >= MEASURE_COPIED)

@@ -427,7 +427,7 @@ int layout_worst_loss(const struct plan_layout *lay, enum layout_side side, int 
 	for (int lost = 0; lost < lay->n_nodes; lost++) {
 		int32_t n = lay->heirs[side][lost * lay->n_nodes + heir];
 
-		if (n > most && leads(lay, side, lost)) {
+		if (n > most && lost != heir && leads(lay, side, lost)) {
 			most = n;
 			worst = lost;
 		}
