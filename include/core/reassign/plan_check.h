@@ -51,6 +51,8 @@ void plan_check_all(struct plan_check *ck);
  */
 void plan_check_later(struct plan_check *ck);
 bool plan_check_work(struct plan_check *ck, size_t n_entries);
+/* plan_check_work also reads the layout of the whole cluster. This doesn't wait for that. */
+void plan_check_finish_entries(struct plan_check *ck);
 
 /* These read the settings and the rates as they are now. `at` is an index into the plan. */
 struct plan_totals plan_check_totals(const struct plan_check *ck);

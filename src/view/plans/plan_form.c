@@ -326,8 +326,11 @@ void plan_form_check(struct plan_form *form)
 {
 	if (form->is_stale)
 		start_check(form);
-	plan_check_work(form->ed->check, SIZE_MAX);
+	plan_check_finish_entries(form->ed->check);
+	bool reads_layout = plan_check_work(form->ed->check, LARGE_PLAN);
+
 	finish_check(form);
+	form->is_checking = reads_layout;
 }
 
 void plan_form_check_soon(struct plan_form *form)

@@ -247,10 +247,28 @@ CLAIM(a_note_counts_the_partitions_that_could_use_a_new_rack)
 		"note more-racks: After the plan, 9 partitions could span more of the 3 racks.");
 }
 
+CLAIM(a_new_layout_counts_once_its_last_slice_is_read)
+{
+	add_topic("t", "1 2 3 4", 5, MB);
+	add_topic("u", "1 2 3 4", 5, MB);
+	aim_at("rebalance");
+	add_topic("huge", "1", 1, 200 * MB);
+	fixture_plan_apply(fp);
+	plan_check_later(check);
+	plan_check_finish_entries(check);
+	assert_true(plan_check_work(check, 1));
+	assert_string_equal(said(), "");
+	set("huge", 0, "2");
+	while (plan_check_work(check, 1))
+		continue;
+	assert_contains(said(), "broker 2 has 200 MiB (9.5 MiB before)");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(an_even_cluster_gets_no_finding),
+		WORLD_TEST(a_new_layout_counts_once_its_last_slice_is_read),
 		WORLD_TEST(an_empty_balance_names_the_partition_that_is_larger_than_a_share),
 		WORLD_TEST(few_large_partitions_are_a_note),
 		WORLD_TEST(the_limit_of_the_goal_is_the_cause),

@@ -393,15 +393,25 @@ static void read_layout(struct plan_check *ck, size_t n_entries)
 	ck->next_layout = NULL;
 }
 
-bool plan_check_work(struct plan_check *ck, size_t n_entries)
+static void check_rows(struct plan_check *ck, size_t n_entries)
 {
-	read_layout(ck, n_entries);
 	for (; ck->n_due > 0 && n_entries > 0; ck->n_due--, n_entries--) {
 		if (ck->next >= ck->n_rows)
 			ck->next = 0;
 		update_row(ck, ck->next++);
 	}
+}
+
+bool plan_check_work(struct plan_check *ck, size_t n_entries)
+{
+	read_layout(ck, n_entries);
+	check_rows(ck, n_entries);
 	return ck->n_due > 0 || ck->next_layout;
+}
+
+void plan_check_finish_entries(struct plan_check *ck)
+{
+	check_rows(ck, SIZE_MAX);
 }
 
 void plan_check_all(struct plan_check *ck)
