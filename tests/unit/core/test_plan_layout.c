@@ -180,6 +180,9 @@ CLAIM(a_file_that_piles_up_the_leaders_of_a_topic_gets_a_warning)
 	assert_contains(said(), "plan --spread-leaders afterwards.");
 	aim_at("broker-list 1,2,3");
 	assert_contains(said(), "note leaders-not-balanced");
+	aim_at("undo spread-leaders");
+	assert_contains(said(), "note leaders-not-balanced");
+	assert_contains(said(), "An undo restores the earlier layout.");
 	aim_at("demote 2");
 	assert_string_equal(said(), "");
 }

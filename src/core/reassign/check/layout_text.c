@@ -172,8 +172,10 @@ static void put_goal_cause(struct strbuf *out, const struct plan_layout *lay)
 	bool is_from_file = lay->plan->n > 0 && lay->plan->v[0].line > 0;
 	bool is_of_leaders = measure_is_of_leaders(gauge->measure);
 
-	if (!goal || is_from_file) {
-		strbuf_put(out, " The plan's own lists decide this.");
+	if (lay->plan->goal.is_undo) {
+		strbuf_put(out, " An undo restores the earlier layout.");
+	} else if (!goal || is_from_file) {
+		strbuf_put(out, " The plan's replica lists cause this.");
 	} else if (goal->by_traffic) {
 		strbuf_put(out, " This goal evens out only the traffic.");
 	} else if (goal->kind == GOAL_KAFKA_LAYOUT) {
