@@ -251,29 +251,28 @@ libcore_a_SOURCES = \
 	src/core/duties/duties.c \
 	src/core/duties/duty_text.c \
 	src/core/duties/ledger.c \
-	src/core/goals/balance.c \
-	src/core/goals/balance_bound.c \
-	src/core/goals/balance_bound.h \
-	src/core/goals/balance_exact.c \
+	src/core/goals/aims.c \
+	src/core/goals/aims.h \
 	src/core/goals/balance_goals.c \
-	src/core/goals/balance_greedy.c \
-	src/core/goals/balancer.h \
 	src/core/goals/broker_goals.c \
 	src/core/goals/broker_placement.c \
 	src/core/goals/context.c \
 	src/core/goals/context.h \
 	src/core/goals/dir_goals.c \
-	src/core/goals/even.c \
+	src/core/goals/disks.c \
 	src/core/goals/free_goal.c \
 	src/core/goals/goal.c \
 	src/core/goals/kafka_layout.c \
 	src/core/goals/kafka_layout.h \
 	src/core/goals/leaders.c \
 	src/core/goals/optimise.h \
-	src/core/goals/place.c \
 	src/core/goals/placement.c \
 	src/core/goals/placement.h \
 	src/core/goals/reasons.c \
+	src/core/goals/replicas.c \
+	src/core/goals/score.c \
+	src/core/goals/score.h \
+	src/core/goals/search.c \
 	src/core/goals/traffic_balance.c \
 	src/core/goals/traffic_goal.c \
 	src/core/groups/ages.c \

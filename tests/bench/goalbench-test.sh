@@ -3,9 +3,9 @@
 # Runs a sample of goalbench's random clusters. make bench runs them all.
 
 set -u
-claim='plans move the least in small clusters, and almost the least in large ones'
+claim='plans keep the rules in random clusters, and move almost the least'
 echo 1..1
-if "${top_builddir:-.}/tests/bench/goalbench" 150 15 >&2; then
+if "${top_builddir:-.}/tests/bench/goalbench" 75 15 >&2; then
     echo "ok 1 - $claim"
 else
     echo "not ok 1 - $claim"

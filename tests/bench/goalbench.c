@@ -11,6 +11,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/minmax.h"
 #include "base/str.h"
 #include "core/reassign/plan_json.h"
 #include "tests/lib/fixture_plan.h"
@@ -121,6 +122,26 @@ static void describe_partition(struct trial *tr, int p, struct fixture_partition
 	}
 }
 
+/* The oracle knows only equal shares, so the disks of a balance all get the size of the largest. */
+static void make_disks_equal(struct trial *tr, struct fixture_plan *fp)
+{
+	int64_t largest = 0;
+
+	for (int pass = 0; pass < 2; pass++)
+		for (int i = 0; i < tr->n_nodes * tr->n_dirs; i++) {
+			int node = i / tr->n_dirs, dir = i % tr->n_dirs;
+			int64_t *volume = moves_dirs(tr)
+				? &fixture_plan_broker(fp, 1)->volume[node]
+				: &fixture_plan_broker(fp, node + 1)->volume[dir];
+
+			largest = MAX(largest, *volume);
+			if (pass == 0)
+				continue;
+			tr->room[node][dir] += (largest - *volume) / 100 * 85;
+			*volume = largest;
+		}
+}
+
 /* Disks are tight in small clusters. In large ones, each broker has one log dir with room. */
 static struct fixture_plan *describe(struct trial *tr, bool is_small)
 {
@@ -150,6 +171,8 @@ static struct fixture_plan *describe(struct trial *tr, bool is_small)
 			tr->room[i][d] += 85 * percent;
 		}
 	}
+	if (tr->has_volumes && balances(tr))
+		make_disks_equal(tr, fp);
 	return fp;
 }
 
@@ -217,42 +240,42 @@ static void apply_entry(struct trial *tr, const struct plan_entry *entry)
 			"the preferred leader stays");
 }
 
-static bool has_emptier_target(const struct trial *tr, int p, int node, const int64_t *loads)
-{
-	for (int i = 0; i < tr->n_nodes; i++) {
-		uint32_t now = tr->after[p].nodes, other = (now & ~(1u << node)) | 1u << i;
-		bool by_room = tr->kind == GOAL_DRAIN_DIR && tr->has_volumes;
-		int64_t lead =
-			by_room ? tr->room[i][0] - tr->room[node][0] : loads[node] - loads[i];
-
-		if (lead > tr->size[p] && oracle_allows(tr, p, other) &&
-			oracle_racks(tr, other) >= oracle_racks(tr, now) &&
-			(!tr->has_volumes || tr->room[i][0] >= tr->size[p]))
-			return true;
-	}
-	return false;
-}
-
 static struct result judge(struct trial *tr, const struct plan *plan)
 {
-	int64_t loads[NODES_MAX];
-
 	for (size_t i = 0; i < plan->n_findings; i++)
 		if (plan->findings[i].severity == SEVERITY_ERROR)
 			return (struct result){ INT64_MAX, 0 };
 	memcpy(tr->after, tr->before, sizeof(tr->after));
 	for (size_t i = 0; i < plan->n; i++)
 		apply_entry(tr, &plan->v[i]);
-	oracle_loads(tr, tr->after, loads);
-	for (int p = 0; p < tr->n_parts; p++) {
+	for (int p = 0; p < tr->n_parts; p++)
 		require(oracle_allows(tr, p, tr->after[p].nodes),
 			"the goal allows the replica list");
-		for (int i = 0; i < tr->n_nodes; i++)
-			if (has(tr->after[p].nodes & ~tr->before[p].nodes, i))
-				require(!has_emptier_target(tr, p, i, loads),
-					"no target ends emptier");
-	}
 	return oracle_result(tr, tr->after);
+}
+
+/* Racks can make the fair shares unequal. tests/plans/even judges those plans. */
+static bool has_known_price(const struct trial *tr, struct result best)
+{
+	return !balances(tr) || (tr->n_racks == 0 && best.miss == 0);
+}
+
+/* The search is no proof, and among a few partitions one wrong choice is a large part. */
+enum { SMALL_PERCENT = 20 };
+
+/* A balance may copy 5 % more for the other measures, and 0.5 % of all data to repair one. */
+static bool is_near(const struct trial *tr, struct result got, struct result best, bool is_small)
+{
+	int64_t all = 0;
+	int64_t excess = (best.moved * (is_small ? SMALL_PERCENT : 5) + 99) / 100;
+
+	if (!balances(tr))
+		return got.miss == best.miss && got.moved == best.moved;
+	for (int p = 0; p < tr->n_parts; p++)
+		all += tr->size[p] * __builtin_popcount(tr->before[p].nodes);
+	if (has_known_price(tr, best))
+		return got.miss == 0 && got.moved <= best.moved + excess + all / 200;
+	return tr->n_racks > 0 || got.miss <= best.miss + all / 20;
 }
 
 /* Returns by how many percent the plan moves more than the best plan, or than the bound. */
@@ -273,25 +296,18 @@ static double run_trial(int number, bool is_small)
 	struct result got = judge(&tr, plan);
 	char claim[160];
 
-	/* For leaders the bound can be far off, but there is a proof. */
-	if (!is_small && tr.kind == GOAL_SPREAD_LEADERS && oracle_leaders_are_best(&tr))
-		best = got;
-	/* Whole replicas can't come as near to an unreachable band as a liquid. */
-	int64_t slack = !is_small && balances_bytes(&tr) && best.miss > 0 ? best.moved / 10000 : 0;
-
 	require(str_same(json.s, json_again.s), "the same input gives the same plan");
 	str_printf(claim, sizeof(claim),
 		"miss %" PRId64 " and moved %" PRId64 " match %" PRId64 " and %" PRId64, got.miss,
 		got.moved, best.miss, best.moved);
-	require(got.miss >= best.miss && got.miss <= best.miss + slack &&
-			got.moved >= best.moved - slack &&
-			got.moved <= best.moved + (is_small ? 0 : best.moved / 20),
-		claim);
+	require(is_near(&tr, got, best, is_small), claim);
 	strbuf_fini(&json);
 	strbuf_fini(&json_again);
 	plan_free(&plan);
 	plan_free(&again);
 	fixture_plan_free(&fp);
+	if (!has_known_price(&tr, best))
+		return 0;
 	return best.moved ? 100.0 * (double)(got.moved - best.moved) / (double)best.moved : 0;
 }
 

@@ -54,6 +54,12 @@ static inline bool balances_bytes(const struct trial *tr)
 	return tr->kind == GOAL_ADD || tr->kind == GOAL_REBALANCE;
 }
 
+static inline bool balances(const struct trial *tr)
+{
+	return balances_bytes(tr) || tr->kind == GOAL_BALANCE_DIRS ||
+		tr->kind == GOAL_SPREAD_LEADERS;
+}
+
 /* goalbench.c */
 void begin_trial(int number, const char *size, const char *goal);
 int between(int low, int high);
@@ -72,6 +78,5 @@ struct result oracle_result(const struct trial *tr, const struct bench_assignmen
 struct result oracle_best(const struct trial *tr);
 /* No plan misses less, and no plan that misses so little moves less. */
 struct result oracle_bound(const struct trial *tr);
-bool oracle_leaders_are_best(const struct trial *tr);
 
 #endif

@@ -3,9 +3,10 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "goalbench.h"
 
-enum { MEMO_SIZE = 200003, SEARCH_PARTS = 20, SEARCH_OPTIONS = 20 };
+enum { MEMO_SIZE = 200003, SEARCH_PARTS = 20, SEARCH_OPTIONS = 20, LEADERS_PERCENT = 6 };
 
 struct limits {
 	int64_t low, high;
@@ -19,12 +20,6 @@ static int count(uint32_t set)
 static int64_t positive(int64_t value)
 {
 	return value > 0 ? value : 0;
-}
-
-static bool balances(const struct trial *tr)
-{
-	return balances_bytes(tr) || tr->kind == GOAL_BALANCE_DIRS ||
-		tr->kind == GOAL_SPREAD_LEADERS;
 }
 
 int oracle_racks(const struct trial *tr, uint32_t nodes)
@@ -82,7 +77,7 @@ void oracle_loads(
 		add_load(tr, p, parts[p], loads);
 }
 
-/* The tolerance around the mean. If no whole numbers in there add up, the two next to the mean. */
+/* The tolerance around the mean. It includes the whole numbers next to the mean. */
 static struct limits limits_of(const struct trial *tr)
 {
 	int64_t loads[NODES_MAX], total = 0, n = tr->n_nodes;
@@ -90,11 +85,12 @@ static struct limits limits_of(const struct trial *tr)
 	oracle_loads(tr, tr->before, loads);
 	for (int i = 0; i < n; i++)
 		total += loads[i];
-	struct limits li = { ((100 - tr->tolerance) * total - 1) / (100 * n) + 1,
-		(100 + tr->tolerance) * total / (100 * n) };
+	int margin = tr->kind == GOAL_SPREAD_LEADERS ? LEADERS_PERCENT : tr->tolerance;
+	struct limits li = { ((100 - margin) * total - 1) / (100 * n) + 1,
+		(100 + margin) * total / (100 * n) };
 
-	if (li.low * n > total || li.high * n < total)
-		li = (struct limits){ total / n, total / n + 1 };
+	li.low = MIN(li.low, total / n);
+	li.high = MAX(li.high, (total + n - 1) / n);
 	return li;
 }
 
@@ -287,46 +283,4 @@ struct result oracle_bound(const struct trial *tr)
 	if (balances(tr) && !fills_racks)
 		add_liquid_bound(tr, -1, &sum);
 	return sum;
-}
-
-static void lower(int64_t *value, int64_t to)
-{
-	*value = to < *value ? to : *value;
-}
-
-/* They are best if no chain or circle of handovers improves them (Floyd and Warshall). */
-bool oracle_leaders_are_best(const struct trial *tr)
-{
-	struct limits li = limits_of(tr);
-	int64_t changes[NODES_MAX][NODES_MAX], loads[NODES_MAX];
-	int n = tr->n_nodes;
-	bool is_best = true;
-
-	for (int i = 0; i < n * n; i++)
-		changes[i / n][i % n] = INT32_MAX;
-	for (int p = 0; p < tr->n_parts; p++) {
-		int now = tr->after[p].leader, was = tr->before[p].leader;
-
-		for (int to = 0; to < n; to++)
-			if (has(tr->after[p].nodes, to))
-				lower(&changes[now][to], (to != was) - (now != was));
-	}
-	for (int via = 0; via < n; via++)
-		for (int i = 0; i < n * n; i++) {
-			lower(&changes[i / n][i % n], changes[i / n][via] + changes[via][i % n]);
-			if (changes[i / n][i / n] < 0)
-				return false;
-		}
-	oracle_loads(tr, tr->after, loads);
-	for (int i = 0; i < n * n; i++) {
-		int64_t then[NODES_MAX];
-
-		memcpy(then, loads, sizeof(then));
-		then[i / n]--;
-		then[i % n]++;
-		is_best &= (distance(tr, li, then) - distance(tr, li, loads)) * n +
-				changes[i / n][i % n] >=
-			0;
-	}
-	return is_best;
 }

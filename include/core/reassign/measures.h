@@ -29,7 +29,9 @@ struct band {
 	int64_t low, high;
 };
 
-/* `tolerance` is the goal's. The band always has the whole numbers next to the ideal. */
+/* The part of the ideal by which a value may differ from it. `tolerance` is the goal's. */
+double measure_margin(enum measure measure, int tolerance);
+/* The band always has the whole numbers next to the ideal. */
 struct band measure_band(enum measure measure, double ideal, int tolerance);
 /*
  * The upper limit for a goal that need not repair the measure. Before the plan, its worst value was

@@ -31,6 +31,11 @@ enum plan_reason {
 
 	/* Why a replica changes its log dir, other than REASON_FREES_DIR. */
 	REASON_EVEN_DIRS,
+
+	/* More reasons why a broker gets a replica. */
+	REASON_EVEN_TOPIC,
+	REASON_EVEN_LEADERS,
+	REASON_AS_GOOD,
 	PLAN_REASONS
 };
 

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "context.h"
 #include "core/cluster/health.h"
+#include "core/removal/newcomer.h"
 #include "optimise.h"
 
 static int32_t id_of(const struct goal_context *gc, int node)
@@ -18,37 +19,6 @@ bool goal_may_move(const struct goal_context *gc, const struct replica *re)
 
 	return !part->is_fixed &&
 		goal_selects_replica(gc, part->tp->name, part->pt->id, id_of(gc, re->home));
-}
-
-static bool has_free_partition(const struct part *first, const struct part *end)
-{
-	while (first < end && first->is_fixed)
-		first++;
-	return first < end;
-}
-
-void goal_each_topic(
-	struct goal_context *gc, void (*fn)(struct placement *view, void *ctx), void *ctx)
-{
-	struct placement *pm = &gc->pm, view;
-	struct part *end = pm->parts + pm->n_parts, *next;
-	struct arena *ar = arena_new(0);
-	int n_topics = 0;
-
-	for (struct part *part = pm->parts; part < end; part = next) {
-		next = placement_next_topic(pm, part);
-		n_topics += has_free_partition(part, next);
-	}
-	for (struct part *part = pm->parts; part < end; part = next) {
-		next = placement_next_topic(pm, part);
-		if (!has_free_partition(part, next))
-			continue;
-		placement_open_view(&view, pm, part, ar);
-		view.n_sharing = n_topics;
-		fn(&view, ctx);
-		placement_close_view(&view, pm);
-	}
-	arena_free(&ar);
 }
 
 bool goal_can_receive(struct goal_context *gc, const struct ids *brokers)
@@ -95,6 +65,43 @@ static void complete_lists(struct placement *pm)
 			goal_evict_cordoned(pm, part);
 	}
 	place_replicas(pm);
+	choose_disks(pm);
+}
+
+/* A leader whose log is shorter, or whose broker has other settings, could lose records. */
+static bool could_lose_records(
+	const struct broker_defaults *defaults, const struct part *part, int32_t broker)
+{
+	struct newcomer nc = newcomer_of(defaults, part->tp, part->pt, broker);
+	struct newcomer_loss loss = newcomer_loss_of(&nc);
+
+	return newcomer_differences(&nc) != 0 || loss.cause != LOSS_NONE || loss.is_unchecked;
+}
+
+/* Only a partition that loses its preferred leader gets another one. */
+static void replace_leaders(struct goal_context *gc)
+{
+	struct placement *pm = &gc->pm;
+	struct broker_defaults *defaults = defaults_new(gc->cl);
+
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		part->needs_leader = replica_is_copy(part->replicas);
+		for (int i = 1; part->needs_leader && i < part->n; i++) {
+			struct replica *re = &part->replicas[i];
+
+			if (re->node == NOWHERE || replica_is_copy(re))
+				continue;
+			re->is_unfit = goal_is_lost(gc, re) ||
+				could_lose_records(defaults, part, id_of(gc, re->node));
+		}
+	}
+	defaults_free(&defaults);
+	for (struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++) {
+		bool is_drained = gc->goal->kind == GOAL_DRAIN && goal_names(gc->goal, node->id);
+
+		node->is_up &= node->n_replicas > 0 && !node->is_excluded && !is_drained;
+	}
+	choose_leaders(pm);
 }
 
 static void send_to_replacement(struct goal_context *gc, struct replica *re, int32_t id)
@@ -182,20 +189,6 @@ static bool has_enough_targets(struct goal_context *gc)
 	return !reported;
 }
 
-/* Only a partition that loses its preferred leader gets another one. */
-static void place_topic(struct placement *view, void *ctx)
-{
-	complete_lists(view);
-	for (struct part *part = view->parts; part < view->parts + view->n_parts; part++) {
-		part->is_fixed |= !replica_is_copy(part->replicas);
-		for (int i = 0; i < part->n; i++)
-			part->is_fixed |= part->replicas[i].node == NOWHERE;
-	}
-	for (struct node *node = view->nodes; node < view->nodes + view->n_nodes; node++)
-		node->is_up = node->is_open;
-	spread_leaders(view);
-}
-
 void goal_move_to(struct goal_context *gc)
 {
 	if (!goal_can_receive(gc, &gc->goal->brokers) || !has_enough_targets(gc))
@@ -205,7 +198,9 @@ void goal_move_to(struct goal_context *gc)
 			if (!is_target(gc, re) && goal_may_move(gc, re) &&
 				!goal_skips_deletion(gc, part->tp))
 				placement_move(&gc->pm, re, NOWHERE);
-	goal_each_topic(gc, place_topic, NULL);
+	gc->pm.evens_each_topic = true;
+	complete_lists(&gc->pm);
+	replace_leaders(gc);
 }
 
 bool goal_is_lost(const struct goal_context *gc, const struct replica *re)
@@ -270,6 +265,7 @@ void goal_replace_lost(struct goal_context *gc)
 				placement_move(&gc->pm, re, NOWHERE);
 	}
 	complete_lists(&gc->pm);
+	replace_leaders(gc);
 }
 
 enum welcome { BROKER_DRAINED, BROKER_LIMITED, BROKER_WELCOME };
@@ -414,6 +410,8 @@ void goal_drain(struct goal_context *gc)
 	for (uint32_t i = 0; i < gc->goal->brokers.n; i++)
 		drain_broker(gc, i);
 	complete_lists(&gc->pm);
+	if (gc->goal->kind == GOAL_DRAIN)
+		replace_leaders(gc);
 	for (const struct part *part = gc->pm.parts; most > 0 && part < end; part++)
 		if (part->needs_entry)
 			check_shorter_list(gc, part);
@@ -527,5 +525,5 @@ void goal_fix_racks(struct goal_context *gc)
 	pm->needs_own_rack = true;
 	place_replicas(pm);
 	keep_unplaced_replicas(gc);
-	even_out(pm, placement_select(pm, replica_is_copy)); /* the kept replicas count again */
+	choose_disks(pm);
 }

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns the cluster into a placement of brokers, and that placement into a plan. */
 #include "base/array.h"
+#include "base/minmax.h"
 #include "base/str.h"
 #include "context.h"
-
-enum { MEAN_BYTES_MIN = 4096 }; /* even an empty log takes a block */
 
 static void read_broker(struct goal_context *gc, int at)
 {
@@ -28,11 +27,14 @@ static void read_broker(struct goal_context *gc, int at)
 	for (int i = 0; rack && i < node->rack; i++)
 		if (str_same(rack, plan_rack(gc->cl->brokers[i])))
 			node->rack = i;
+	node->volume = share_disks_of_broker(gc->fa, br);
 	node->n_disks = n_dirs ? n_dirs : 1;
 	node->disks = placement_array(&gc->pm, node->n_disks, struct disk);
 	node->default_disk = n_dirs ? goal_default_dir(br->disks) : 0;
-	for (int i = 0; i < n_dirs; i++)
+	for (int i = 0; i < n_dirs; i++) {
 		node->disks[i] = goal_disk(gc, br->id, &br->disks->dirs[i]);
+		node->stored = disk_bytes_plus(node->stored, node->disks[i].stored);
+	}
 	if (n_dirs == 1)
 		node->disks[0].path = NULL;
 }
@@ -63,6 +65,8 @@ static void read_partition(struct goal_context *gc, const struct topic *tp,
 
 	for (int i = 0; i < n; i++) {
 		placement_add_replica(&gc->pm, part, nodes[i]);
+		if (ids[i] == pt->leader)
+			part->sender = nodes[i];
 		/* Metadata shows an offline dir even if the broker's log dirs are unknown. */
 		if (pt->reported && !gc->cl->brokers[nodes[i]]->disks &&
 			ids_has(pt->reported->offline, pt->reported->n_offline, ids[i]))
@@ -113,6 +117,45 @@ static void bar_old_copies(struct goal_context *gc, int node)
 	}
 }
 
+/* The broker's logs are in the order of the partitions. */
+static void read_old_disks(struct goal_context *gc, int node)
+{
+	const struct disks *ds = gc->cl->brokers[node]->disks;
+	struct placement *pm = &gc->pm;
+	size_t at = 0;
+
+	for (size_t r = 0; ds && ds->n_dirs > 1 && r < ds->n_replicas; r++) {
+		const struct disk_replica *log = &ds->replicas[r];
+		size_t reach = 1;
+
+		while (at + reach < pm->n_parts && part_cmp(&pm->parts[at + reach], log) < 0)
+			reach *= 2;
+		reach = MIN(reach, pm->n_parts - at);
+		at += lower_bound(i, reach, part_cmp(&pm->parts[at + i], log) < 0);
+		if (at == pm->n_parts || log->is_future || part_cmp(&pm->parts[at], log) != 0)
+			continue;
+		struct part *part = &pm->parts[at];
+
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			if (re->home == node)
+				re->disk = re->old_disk = log->dir;
+	}
+}
+
+static void mark_large_topics(struct goal_context *gc, int64_t all_bytes)
+{
+	for (struct parts topic = { 0 }; placement_next_topic(&gc->pm, &topic);) {
+		int64_t bytes = 0;
+
+		for (const struct part *part = topic.first; part < topic.end; part++)
+			bytes += part->bytes;
+		bool is_large = goal_topic_is_large(gc, topic.first->tp, bytes, all_bytes);
+
+		for (struct part *part = topic.first; part < topic.end; part++)
+			part->is_of_large_topic = is_large;
+	}
+}
+
 static bool is_on_unread_broker(const struct goal_context *gc, const struct part *part)
 {
 	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
@@ -125,7 +168,7 @@ static bool is_on_unread_broker(const struct goal_context *gc, const struct part
 static void read_sizes(struct goal_context *gc)
 {
 	struct placement *pm = &gc->pm;
-	int64_t total = 0;
+	int64_t total = 0, all_bytes = 0;
 	size_t n_unsized = 0;
 
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
@@ -139,7 +182,7 @@ static void read_sizes(struct goal_context *gc)
 		}
 		part->bytes = bytes;
 		total += bytes * n;
-		pm->mean_bytes += bytes;
+		all_bytes += bytes;
 	}
 	if (pm->counts_replicas && gc->goal->max_bytes > 0)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "sizes-unknown",
@@ -147,10 +190,12 @@ static void read_sizes(struct goal_context *gc)
 			"sizes. Check that kafops can reach all brokers, or leave out the limit.",
 			plan_term(gc->fa, "--max-bytes", "the field Copy up to"));
 	pm->counts_replicas |= total == 0;
-	pm->mean_bytes = larger(pm->mean_bytes / larger((int64_t)pm->n_parts, 1), MEAN_BYTES_MIN);
+	pm->mean_bytes = all_bytes / larger((int64_t)pm->n_parts, 1);
+	if (!pm->counts_replicas)
+		mark_large_topics(gc, all_bytes);
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		placement_set_weight(pm, part, pm->counts_replicas ? 1 : part->bytes);
-	if (n_unsized > 0 && !gc->goal->by_traffic)
+	if (n_unsized > 0 && !gc->goal->by_traffic && !goal_only_reorders(gc->goal->kind))
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "planned-by-count",
 			"The size is unknown for %zu of %zu partitions. The plan spreads %s by "
 			"replica count, not by bytes.",
@@ -183,6 +228,7 @@ void broker_placement_read(struct goal_context *gc)
 
 	placement_init(&gc->pm, cl->n_brokers, cl->n_partitions);
 	gc->pm.tolerance = gc->goal->tolerance;
+	gc->pm.wants_reasons = gc->reasons != NULL;
 	for (int i = 0; i < gc->pm.n_nodes; i++)
 		read_broker(gc, i);
 	goal_each_pending_log(gc, read_pending_log, gc);
@@ -196,12 +242,16 @@ void broker_placement_read(struct goal_context *gc)
 					goal_selects_replica(
 						gc, tp->name, tp->parts[p].id, BROKER_NONE));
 	}
-	if (!goal_only_reorders(gc->goal->kind)) {
-		for (int i = 0; i < gc->pm.n_nodes && !gc->fa->settings.reuses_old_copies; i++)
+	read_sizes(gc);
+	if (goal_only_reorders(gc->goal->kind))
+		return;
+	for (int i = 0; i < gc->pm.n_nodes; i++) {
+		if (!gc->fa->settings.reuses_old_copies)
 			bar_old_copies(gc, i);
-		read_sizes(gc);
-		report_missing_racks(gc);
+		if (goal_balances_brokers(gc->goal->kind) && !gc->goal->by_traffic)
+			read_old_disks(gc, i);
 	}
+	report_missing_racks(gc);
 }
 
 /* A broker that only its cordon keeps from the partition, or BROKER_NONE. */
@@ -298,14 +348,6 @@ static void report_unplaced(
 		->brief = "no broker left";
 }
 
-static bool is_changed(const struct part *part)
-{
-	for (int i = 0; i < part->n; i++)
-		if (part->replicas[i].node == NOWHERE || replica_is_copy(&part->replicas[i]))
-			return true;
-	return part->leader != 0 || part->needs_entry;
-}
-
 static const char *dir_of(
 	const struct goal_context *gc, const struct replica *re, const struct plan_entry *origin)
 {
@@ -370,7 +412,7 @@ static void report_evicted(struct goal_context *gc, int node)
 void broker_placement_write(struct goal_context *gc)
 {
 	for (size_t i = 0; i < gc->pm.n_parts; i++)
-		if (is_changed(&gc->pm.parts[i]))
+		if (placement_changes(&gc->pm.parts[i]))
 			write_partition(gc, &gc->pm.parts[i]);
 	for (int node = 0; node < gc->pm.n_nodes; node++)
 		if (gc->pm.nodes[node].is_cordoned)

@@ -3,7 +3,9 @@
 #include "context.h"
 
 #include "base/array.h"
+#include "base/minmax.h"
 #include "base/str.h"
+#include "core/reassign/measures.h"
 
 bool goal_selects(const struct goal_context *gc, const struct topic *tp)
 {
@@ -131,7 +133,9 @@ struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struc
 
 	if (dir->error || dir->size_bytes > PLACEMENT_BYTES_MAX)
 		return disk;
-	disk.bytes = dir->size_bytes;
+	disk.volume = share_disks_of_dir(gc->fa, broker, dir);
+	disk.stored = disk.bytes = dir->size_bytes;
+	disk.n_replicas = (int)dir->n_replicas;
 	if (dir->is_cordoned || goal_has_relieved(gc, broker, dir->path))
 		return disk;
 	disk.has_limit = vo.limit >= 0;
@@ -142,6 +146,7 @@ struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struc
 void goal_reserve_room(struct disk *disk, int64_t bytes)
 {
 	disk->room = larger(disk->room - bytes, -1);
+	disk->bytes = MIN(disk_bytes_plus(disk->bytes, bytes), PLACEMENT_BYTES_MAX);
 }
 
 void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry,
@@ -169,22 +174,14 @@ void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry
 		->brief = "no room";
 }
 
-void goal_report_unbalanced(struct goal_context *gc, const char *what, const char *causes)
+bool goal_topic_is_large(
+	const struct goal_context *gc, const struct topic *tp, int64_t bytes, int64_t all_bytes)
 {
-	const struct placement *pm = &gc->pm;
-	char *(*format)(char[UNITS_TEXT_MAX], int64_t) =
-		pm->counts_replicas ? units_count : units_bytes;
-	char low[UNITS_TEXT_MAX], high[UNITS_TEXT_MAX];
-	int64_t least = INT64_MAX, most = 0;
+	int n_brokers = 0;
 
-	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
-		if (node->is_up) {
-			least = node->load < least ? node->load : least;
-			most = larger(most, node->load);
-		}
-	plan_report(gc->plan, NULL, SEVERITY_WARNING, "not-balanced",
-		"kafops found no plan that brings all %s within %g %% of the mean. They end "
-		"with %s to %s%s. %s or partitions that may not move prevent a closer balance.",
-		what, pm->tolerance / 10.0, format(low, least), format(high, most),
-		pm->counts_replicas ? " replicas" : "", causes);
+	if (!measure_topic_is_large(tp->n_parts, bytes, 0, all_bytes)) /* the usual case */
+		return false;
+	for (size_t i = 0; i < gc->cl->n_brokers; i++)
+		n_brokers += gc->cl->brokers[i]->replicas > 0;
+	return measure_topic_is_large(tp->n_parts, bytes, n_brokers, all_bytes);
 }

@@ -14,6 +14,7 @@ struct goal_context {
 	struct plan earlier;           /* the entries that the plan had before, and their goals */
 	struct replica_name *replicas; /* goal->replicas, sorted */
 	bool is_by_topic;              /* the operator has selected what to move */
+	bool was_uneven;               /* of any placement so far */
 	struct placement pm;
 	const struct topic *skipped; /* the last topic that goal_skips_deletion reported */
 
@@ -53,8 +54,9 @@ void goal_reserve_room(struct disk *disk, int64_t bytes);
 /* `what` names the replica: "the replica from broker 8". `target` could take it, given room. */
 void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry,
 	const struct replica *re, const char *what, const struct broker *target);
-/* `what` names the nodes, and `causes` begins a sentence. */
-void goal_report_unbalanced(struct goal_context *gc, const char *what, const char *causes);
+/* Its partitions have `bytes`, and those of all topics have `all_bytes`. */
+bool goal_topic_is_large(
+	const struct goal_context *gc, const struct topic *tp, int64_t bytes, int64_t all_bytes);
 
 /* broker_placement.c: node i is cl->brokers[i]. */
 void broker_placement_read(struct goal_context *gc);
@@ -83,9 +85,6 @@ bool goal_has_lost_replica(const struct goal_context *gc, const struct part *par
 void goal_evict_cordoned(struct placement *pm, struct part *part);
 /* Fixes the partitions that can't change now. With `copies`, also those with a lost replica. */
 void goal_leave_out_busy(struct goal_context *gc, bool copies);
-/* Runs `fn` on the view of each topic with a partition that isn't fixed. */
-void goal_each_topic(
-	struct goal_context *gc, void (*fn)(struct placement *view, void *ctx), void *ctx);
 
 /* balance_goals.c, free_goal.c: as those of broker_goals.c. */
 void goal_balance(struct goal_context *gc); /* also adds brokers */

@@ -21,6 +21,7 @@ struct dir_context {
 	struct placement *pm;
 	const struct broker *br;
 	int drained; /* NOWHERE: the goal is a balance */
+	struct strset large_topics;
 	struct dir_move *moves;
 	size_t n_moves, cap_moves;
 };
@@ -105,6 +106,7 @@ static bool read_log(
 
 	if (!pt || !ids_has(ids, partition_target(pt, ids), dc->br->id)) {
 		dc->pm->nodes[log->dir].load += bytes;
+		dc->pm->nodes[log->dir].other_load += bytes;
 		return false;
 	}
 	struct plan_entry origin = goal_origin(dc->gc, tp, pt, ids);
@@ -118,6 +120,7 @@ static bool read_log(
 
 	part->bytes = bytes;
 	part->weight = dc->pm->counts_replicas ? 1 : bytes;
+	part->is_of_large_topic = strset_has(&dc->large_topics, tp->name);
 	part->is_fixed = !goal_selects(dc->gc, tp) ||
 		!goal_selects_replica(dc->gc, tp->name, pt->id, dc->br->id);
 	if (dc->drained == NOWHERE)
@@ -144,6 +147,7 @@ static void read_broker(struct dir_context *dc)
 
 	placement_init(dc->pm, ds->n_dirs, ds->n_replicas);
 	dc->pm->tolerance = dc->gc->goal->tolerance;
+	dc->pm->has_dirs_as_nodes = true;
 	dc->pm->counts_replicas = disks_size(ds) == 0;
 	for (int i = 0; i < dc->pm->n_nodes; i++) {
 		struct node *node = &dc->pm->nodes[i];
@@ -154,6 +158,7 @@ static void read_broker(struct dir_context *dc)
 		node->default_disk = NOWHERE;
 		node->disks = placement_array(dc->pm, 1, struct disk);
 		node->disks[0] = goal_disk(dc->gc, dc->br->id, &ds->dirs[i]);
+		node->volume = node->disks->volume;
 	}
 	goal_each_pending_log(dc->gc, read_pending_log, dc);
 	for (const struct disk_replica *log = ds->replicas; log != end; log++) {
@@ -173,36 +178,17 @@ static void read_broker(struct dir_context *dc)
 			dc->br->id);
 }
 
-/* If the sizes of the volumes are known, the dir with the most room is the emptiest. */
-static void weigh_by_room(struct placement *pm)
-{
-	int64_t most = 0;
-
-	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++) {
-		if (node->is_open && !node->disks->has_limit)
-			return;
-		most = larger(most, node->disks->room);
-	}
-	if (pm->counts_replicas || most > PLACEMENT_BYTES_MAX / larger(pm->n_nodes, 1))
-		return;
-	for (struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
-		node->load = node->is_open ? most - node->disks->room : 0;
-}
-
 static void drain(struct dir_context *dc)
 {
 	for (struct part *part = dc->pm->parts; part < dc->pm->parts + dc->pm->n_parts; part++)
 		if (part->replicas->home == dc->drained && !part->is_fixed &&
 			!goal_skips_deletion(dc->gc, part->tp))
 			placement_move(dc->pm, part->replicas, NOWHERE);
-	weigh_by_room(dc->pm);
 	place_replicas(dc->pm);
 }
 
 static void balance(struct dir_context *dc)
 {
-	char what[48];
-
 	for (size_t i = 0; i < dc->br->disks->n_dirs; i++)
 		if (dc->br->disks->dirs[i].is_cordoned)
 			plan_report_broker(dc->gc->plan, dc->br->id, SEVERITY_WARNING,
@@ -210,9 +196,7 @@ static void balance(struct dir_context *dc)
 				"Log dir %s of broker %d is cordoned, so it gets no replicas. To "
 				"use it, change cordoned.log.dirs.",
 				dc->br->disks->dirs[i].path, dc->br->id);
-	str_printf(what, sizeof(what), "log dirs of broker %d", dc->br->id);
-	if (!balance_loads(dc->pm))
-		goal_report_unbalanced(dc->gc, what, "Large replicas, full disks");
+	balance_replicas(dc->pm);
 }
 
 static void report_unplaced(struct dir_context *dc, const struct part *part)
@@ -277,10 +261,34 @@ static size_t write_entry(struct goal_context *gc, const struct dir_move *moves,
 	return n;
 }
 
+static void find_large_topics(const struct goal_context *gc, struct strset *large)
+{
+	const struct cluster *cl = gc->cl;
+	int64_t *bytes = mem_array(cl->n_topics + 1, sizeof(*bytes));
+	const char **names = mem_array(cl->n_topics + 1, sizeof(*names));
+	int64_t all_bytes = 0;
+	size_t n = 0;
+
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+			bytes[t] = disk_bytes_plus(bytes[t], larger(plan_partition_bytes(cl, tp, pt), 0));
+		all_bytes = disk_bytes_plus(all_bytes, bytes[t]);
+	}
+	for (size_t t = 0; t < cl->n_topics; t++)
+		if (goal_topic_is_large(gc, cl->topics[t], bytes[t], all_bytes))
+			names[n++] = cl->topics[t]->name;
+	strset_fill(large, names, n);
+	mem_free(&names);
+	mem_free(&bytes);
+}
+
 void goal_move_dirs(struct goal_context *gc)
 {
 	struct dir_context dc = { .gc = gc, .pm = &gc->pm, .drained = NOWHERE };
 
+	find_large_topics(gc, &dc.large_topics);
 	for (uint32_t i = 0; i < gc->goal->brokers.n; i++) {
 		dc.br = cluster_broker_find(gc->cl, gc->goal->brokers.v[i]);
 		if (!can_move_dirs(gc, dc.br))
@@ -289,12 +297,12 @@ void goal_move_dirs(struct goal_context *gc)
 			dc.drained =
 				(int)(disks_dir(dc.br->disks, gc->goal->dir) - dc.br->disks->dirs);
 		read_broker(&dc);
-		dc.pm->n_sharing = (int)gc->goal->brokers.n;
 		if (gc->goal->dir)
 			drain(&dc);
 		else
 			balance(&dc);
 		collect_moves(&dc);
+		gc->was_uneven |= dc.pm->was_uneven;
 		placement_fini(dc.pm);
 	}
 	if (dc.n_moves > 0)
@@ -302,4 +310,5 @@ void goal_move_dirs(struct goal_context *gc)
 	for (size_t i = 0; i < dc.n_moves;)
 		i += write_entry(gc, &dc.moves[i], dc.n_moves - i);
 	mem_free(&dc.moves);
+	strset_fini(&dc.large_topics);
 }

@@ -104,12 +104,10 @@ static void choose(struct freeing *fr, int64_t bytes)
 	size_t *index = mem_array(fr->n + 1, sizeof(*index));
 
 	placement_init(&two, 2, fr->n);
-	two.n_sharing = 4;
 	for (int i = 0; i < two.n_nodes; i++)
 		two.nodes[i] = (struct node){
 			.rack = i, .is_up = true, .is_open = true, .disks = &endless, .n_disks = 1
 		};
-	two.nodes[0].load = fr->movable;
 	for (size_t i = 0; i < fr->n; i++) {
 		const struct movable_log *log = &fr->v[i];
 
@@ -122,7 +120,7 @@ static void choose(struct freeing *fr, int64_t bytes)
 		part->weight = log->bytes;
 		placement_add_replica(&two, part, 0);
 	}
-	balance_into(&two, (struct band){ 0, larger(two.nodes[0].load - bytes, fr->movable) });
+	shed_weight(&two, bytes);
 	for (size_t i = 0; i < two.n_parts; i++)
 		fr->v[index[i]].is_chosen = replica_is_copy(two.parts[i].replicas);
 	placement_fini(&two);
@@ -142,7 +140,7 @@ static void move_out(struct freeing *fr, struct replica *re)
 
 	disk->room -= re->part->bytes;
 	disk->bytes += re->part->bytes;
-	disk->n_empty += re->part->bytes == 0;
+	disk->n_replicas++;
 	re->part->needs_entry = true;
 }
 
@@ -229,9 +227,10 @@ void goal_free(struct goal_context *gc)
 	list_movable_logs(&fr, br);
 	if (gc->goal->bytes != GOAL_FREE_ALL) {
 		free_bytes(&fr);
-		return;
+	} else {
+		for (size_t i = 0; i < fr.n; i++)
+			move_out(&fr, fr.v[i].re);
+		place_replicas(&gc->pm);
 	}
-	for (size_t i = 0; i < fr.n; i++)
-		move_out(&fr, fr.v[i].re);
-	place_replicas(&gc->pm);
+	choose_disks(&gc->pm);
 }

@@ -242,10 +242,13 @@ static void report_no_entries(struct goal_context *gc)
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-added",
 			"The new goal adds nothing to the earlier plan.%s",
 			has_warning ? " See the warnings." : "");
+	else if (has_warning)
+		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do",
+			"The plan is empty. See the warnings.");
 	else
-		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "%s",
-			has_warning ? "The plan is empty. See the warnings."
-				    : "Nothing to do: the goal is already met.");
+		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "Nothing to do: %s.",
+			gc->was_uneven ? "kafops found no change that is worth its price"
+				       : "the goal is already met");
 }
 
 static void make_entries(struct goal_context *gc)
@@ -258,6 +261,7 @@ static void make_entries(struct goal_context *gc)
 		if (goal_can_receive(gc, &goal->targets))
 			kinds[goal->kind].plan(gc);
 		broker_placement_write(gc);
+		gc->was_uneven = gc->pm.was_uneven;
 		placement_fini(&gc->pm);
 	} else {
 		kinds[goal->kind].plan(gc);

@@ -1,235 +1,359 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Spreads the preferred leaders. Objective, in this order: the smallest total distance of the
- * brokers' numbers of leaders from the band, an even spread outside it, the fewest partitions
- * with another preferred leader. In the view of a topic, the distance of all topics' leaders from
- * `all_leaders` comes before the fewest partitions.
- *
- * The result is exact at any size: it is a minimum-cost flow, found by successive shortest paths.
- * An edge from broker a to broker b is a partition that a leads and b could lead. The edge costs 1
- * if it changes the partition, and -1 if it takes a change back.
+ * Sets the scores for the order of the lists: first for the preferred leaders, and then for their
+ * successors. The unit of both scores is the price of one new preferred leader.
  */
-#include "base/array.h"
+#include "base/minmax.h"
 #include "optimise.h"
+#include "score.h"
 
-enum { COSTS = 3, NO_EDGE = 2 };
+/* The price of a new leader grows with its partition, which has more clients. */
+static const double PRICE_PER_SIZE = 0.15;
+/* In addition, for a partition that the plan wouldn't have otherwise. */
+static const double ENTRY_PRICE = 0.3;
+static const double SUCCESSOR_PRICE = 0.5;
+/* Decides a tie if the preferred leader changes anyway. */
+static const double TIE_PRICE = 0.002;
+/* If the limits are out of reach, new leaders must remove this part of the distance. */
+static const double LEAST_GAIN = 0.05;
+/* Of a share. Logs grow during the run, and the result should still be even then. */
+static const double LED_MARGIN = 0.01;
+/* A selected topic comes before the totals. */
+static const double SELECTED_URGENCY = 20;
 
-/* An element of a stack of edges. It is out of date if its partition has another leader now. */
-struct edge {
-	struct replica *to;
-	uint32_t part; /* its index */
-	uint32_t next; /* 0 ends the stack */
-};
-
-struct flow {
+struct leading {
+	struct score sc;
 	struct placement *pm;
-	struct band band;
-	uint32_t *stacks; /* for each source, target and cost */
-	uint64_t *pairs;  /* a bit for each source and target that has ever had an edge */
-	struct edge *edges;
-	int *leading; /* the node that leads each partition; saves two cache misses for each edge */
-	size_t n_edges, cap_edges;
-	int64_t *reach; /* the least cost of bringing one more leader to each node */
-	int64_t least;  /* the cost of the cheapest path */
-	bool *is_visited;
-	bool squares_distances;
+	struct share_node *nodes;
+	double *ideals;
+	double per_byte; /* 1 for a partition of the mean size; 0: sizes are unknown */
 };
 
-static uint32_t *stack_of(const struct flow *fl, int from, int to, int cost)
+static bool is_placed(const struct part *part)
 {
-	return &fl->stacks[((size_t)from * (size_t)fl->pm->n_nodes + (size_t)to) * COSTS +
-		(size_t)(cost + 1)];
+	for (int i = 0; i < part->n; i++)
+		if (part->replicas[i].node == NOWHERE)
+			return false;
+	return true;
 }
 
-static uint64_t *pairs_of(const struct flow *fl, int from, int to)
+/* A leader on a broker that takes no part stays, and doesn't count for the mean. */
+static bool takes_part(const struct placement *pm, const struct part *part)
 {
-	return &fl->pairs[from * (fl->pm->n_nodes / 64 + 1) + to / 64];
+	return is_placed(part) && pm->nodes[part->replicas[0].node].is_up;
 }
 
-/* The first target from `to` on that may have an edge, or n_nodes. One topic has few edges. */
-static int next_target(const struct flow *fl, int from, int to)
+static void leading_init(struct leading *ld, struct placement *pm, enum role role, bool is_balance)
 {
-	for (; to < fl->pm->n_nodes; to = (to | 63) + 1) {
-		uint64_t bits = *pairs_of(fl, from, to) >> to % 64;
+	size_t n = (size_t)pm->n_nodes + 1;
+	double all_bytes = 0;
+	int64_t stored = 0;
 
-		if (bits)
-			return to + __builtin_ctzll(bits);
+	*ld = (struct leading){ .pm = pm };
+	score_init(&ld->sc, pm, role, is_balance);
+	ld->nodes = arena_alloc(ld->sc.ar, n * sizeof(*ld->nodes));
+	ld->ideals = arena_alloc(ld->sc.ar, n * sizeof(*ld->ideals));
+	for (int i = 0; i < pm->n_nodes; i++) {
+		ld->nodes[i] = placement_share_node(pm, i);
+		stored += pm->nodes[i].is_up && !pm->counts_replicas ? pm->nodes[i].load : 0;
 	}
-	return fl->pm->n_nodes;
+	shares_fit_brokers(ld->nodes, pm->n_nodes, stored);
+	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		all_bytes += (double)part->bytes;
+	if (!pm->counts_replicas && all_bytes > 0)
+		ld->per_byte = (double)pm->n_parts / all_bytes;
 }
 
-static void add_edges(struct flow *fl, struct part *part)
+static double size_of(const struct leading *ld, const struct part *part)
 {
-	int from = part->replicas[part->leader].node, original = part->replicas[0].home;
-	uint32_t at = (uint32_t)(part - fl->pm->parts);
+	return 1 + PRICE_PER_SIZE * (double)part->bytes * ld->per_byte;
+}
 
-	fl->leading[at] = from;
-	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
-		if (re->node == from || (re->node != original && !re->can_lead))
+/* ---- the rows of the leaders ---- */
+
+/* Adds a row for the leaders of these partitions, with the bands of the measure `limit`. */
+static struct row *add_row(
+	struct leading *ld, enum measure measure, struct parts parts, enum measure limit)
+{
+	const struct placement *pm = ld->pm;
+	struct row *row = score_add_row(&ld->sc, measure, pm->n_nodes, 1);
+	int64_t total = 0;
+
+	for (const struct part *part = parts.first; part < parts.end; part++) {
+		int64_t amount = measure == MEASURE_LED ? part->bytes : 1;
+
+		if (!takes_part(pm, part))
 			continue;
-		uint32_t *stack =
-			stack_of(fl, from, re->node, (from == original) - (re->node == original));
-
-		*array_push(fl->edges, fl->n_edges, fl->cap_edges) =
-			(struct edge){ re, at, *stack };
-		*stack = (uint32_t)fl->n_edges - 1;
-		*pairs_of(fl, from, re->node) |= UINT64_C(1) << re->node % 64;
+		row->v[part->replicas[0].node].value += amount;
+		total += amount;
 	}
+	shares_divide_evenly(ld->nodes, pm->n_nodes, total, ld->ideals);
+	for (int i = 0; i < pm->n_nodes; i++)
+		if (ld->nodes[i].takes_part)
+			tally_aim(&row->v[i], ld->ideals[i],
+				measure_band(limit, ld->ideals[i], pm->tolerance));
+	return row;
 }
 
-/* The cost of the cheapest edge, which is then on top of its stack; or NO_EDGE. */
-static int edge_cost(struct flow *fl, int from, int to)
+/* Only the brokers that have the topic count for its mean. */
+static struct row *aim_at_selected_topic(struct leading *ld, struct parts topic)
 {
-	for (int cost = -1; cost < NO_EDGE; cost++)
-		for (uint32_t *top = stack_of(fl, from, to, cost); *top;
-			*top = fl->edges[*top].next)
-			if (fl->leading[fl->edges[*top].part] == from)
-				return cost;
-	return NO_EDGE;
+	const struct placement *pm = ld->pm;
+
+	for (int i = 0; i < pm->n_nodes; i++)
+		ld->nodes[i].takes_part = false;
+	for (const struct part *part = topic.first; part < topic.end; part++)
+		for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			if (re->node != NOWHERE)
+				ld->nodes[re->node].takes_part = pm->nodes[re->node].is_up;
+	struct row *row = add_row(ld, MEASURE_TOPIC_LEADERS, topic, MEASURE_LEADERS);
+
+	row->topic = topic.first->tp;
+	row->urgency = SELECTED_URGENCY;
+	return row;
 }
 
-/* The cost of one leader more or fewer. A step towards the band outweighs any path. */
-static int64_t node_cost(const struct flow *fl, int node, int change)
+static struct row *aim_at_topic(struct leading *ld, struct parts topic)
 {
-	const struct band *all = fl->pm->all_leaders;
-	int now = fl->pm->nodes[node].n_leaders, total = now + fl->pm->nodes[node].other_leaders;
-	int64_t before = band_distance(fl->band, now);
-	int64_t after = band_distance(fl->band, now + change);
-	int64_t steps = fl->squares_distances ? after * after - before * before : after - before;
+	bool coordinates = measure_topic_coordinates(topic.first->tp->name);
+	enum measure measure = coordinates ? MEASURE_COORDINATORS : MEASURE_TOPIC_LEADERS;
+	double size = 0;
 
-	if (all) /* the two ends of a path can't make up for one step of the topic */
-		steps = 3 * steps + band_distance(*all, total + change) -
-			band_distance(*all, total);
-	return steps * 2 * fl->pm->n_nodes;
+	if (ld->pm->evens_each_topic)
+		return topic.end - topic.first > 1 ? aim_at_selected_topic(ld, topic) : NULL;
+	if (!coordinates && !topic.first->is_of_large_topic)
+		return NULL;
+	struct row *row = add_row(ld, measure, topic, measure);
+
+	for (const struct part *part = topic.first; part < topic.end; part++)
+		size += size_of(ld, part);
+	row->unit = size / (double)(topic.end - topic.first);
+	return row;
 }
 
-/* Bellman and Ford's algorithm. False if no path improves the placement. */
-static bool find_costs(struct flow *fl)
+/* The run takes as long as its busiest broker, so no sender should be busier than a target. */
+static void aim_at_senders(struct leading *ld)
 {
-	int n = fl->pm->n_nodes;
+	const struct placement *pm = ld->pm;
+	struct row *row = score_add_row(&ld->sc, MEASURE_SENT, pm->n_nodes, ld->per_byte);
+	int64_t *received = arena_alloc(ld->sc.ar, (size_t)pm->n_nodes * sizeof(*received));
+	int64_t most = 0;
 
-	for (int i = 0; i < n; i++) {
-		fl->reach[i] = node_cost(fl, i, -1);
-		fl->is_visited[i] = false;
-	}
-	for (bool has_changed = true; has_changed;) {
-		has_changed = false;
-		for (int from = 0; from < n; from++)
-			for (int to = -1; (to = next_target(fl, from, to + 1)) < n;) {
-				int cost = edge_cost(fl, from, to);
+	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		for (const struct replica *re = part->replicas; re < part->replicas + part->n;
+			re++) {
+			if (!replica_is_copy(re))
+				continue;
+			int sender = placement_sender(part, part->replicas[0].node);
 
-				if (cost != NO_EDGE && fl->reach[from] + cost < fl->reach[to]) {
-					fl->reach[to] = fl->reach[from] + cost;
-					has_changed = true;
-				}
-			}
-	}
-	fl->least = 0;
-	for (int i = 0; i < n; i++)
-		if (fl->reach[i] + node_cost(fl, i, 1) < fl->least)
-			fl->least = fl->reach[i] + node_cost(fl, i, 1);
-	return fl->least < 0;
-}
-
-/* Of the next nodes on a cheapest path, the one with the fewest leaders; or NOWHERE. */
-static int next_node(struct flow *fl, int from)
-{
-	const struct node *nodes = fl->pm->nodes;
-	int best = NOWHERE;
-
-	for (int to = -1; (to = next_target(fl, from, to + 1)) < fl->pm->n_nodes;) {
-		int64_t cost = fl->reach[to] - fl->reach[from];
-
-		if (!fl->is_visited[to] && cost < NO_EDGE &&
-			(best == NOWHERE || nodes[to].n_leaders < nodes[best].n_leaders) &&
-			edge_cost(fl, from, to) == cost)
-			best = to;
-	}
-	return best;
-}
-
-/* Passes one leader along a cheapest path. A node without such a path stays visited. */
-static bool pass_on(struct flow *fl, int from)
-{
-	fl->is_visited[from] = true;
-	for (int to; (to = next_node(fl, from)) != NOWHERE;) {
-		struct edge edge = fl->edges[*stack_of(fl, from, to, edge_cost(fl, from, to))];
-		struct part *part = &fl->pm->parts[edge.part];
-
-		/* In a large cluster, these cache misses take most of the time. */
-		__builtin_prefetch(part);
-		__builtin_prefetch(edge.to);
-		__builtin_prefetch(&fl->edges[edge.next]);
-		if (fl->reach[to] + node_cost(fl, to, 1) == fl->least || pass_on(fl, to)) {
-			placement_set_leader(fl->pm, part, (int)(edge.to - part->replicas));
-			add_edges(fl, part);
-			fl->is_visited[from] = false;
-			return true;
+			received[re->node] += part->bytes;
+			most = MAX(most, received[re->node]);
+			if (sender != NOWHERE)
+				row->v[sender].value += part->bytes;
 		}
+	for (int i = 0; i < pm->n_nodes; i++)
+		tally_aim(&row->v[i], (double)most,
+			measure_band(MEASURE_SENT, (double)most, pm->tolerance));
+	ld->sc.of[MEASURE_SENT] = row;
+}
+
+/* ---- pieces ---- */
+
+/* Adds a piece for the replica at this place of the list, if another replica could be there. */
+static void add_piece(struct leading *ld, struct part *part, int place, double price)
+{
+	int node = part->replicas[place].node;
+	bool has_choice = false;
+
+	for (int i = place; i < part->n; i++) {
+		part->replicas[i].can_lead = placement_can_lead(ld->pm, &part->replicas[i]);
+		has_choice |= i > place && part->replicas[i].can_lead;
 	}
+	if (!has_choice)
+		return;
+	if (!placement_changes(part))
+		price += ENTRY_PRICE;
+	score_add_piece(&ld->sc,
+		(struct piece){ .part = part,
+			.at = { .node = node, .disk = NOWHERE },
+			.home = node,
+			.price = price,
+			.size = place == 0 ? size_of(ld, part) : 1 });
+}
+
+/* A replica that stays is better than a copy, because it can lead at once. */
+static double price_of_new_leader(const struct leading *ld, const struct part *part)
+{
+	if (!replica_is_copy(part->replicas))
+		return part->needs_leader ? TIE_PRICE : size_of(ld, part);
+	for (int i = 1; i < part->n; i++)
+		if (!replica_is_copy(&part->replicas[i]))
+			return -TIE_PRICE;
+	return TIE_PRICE;
+}
+
+static void add_topic(struct leading *ld, struct parts topic)
+{
+	struct score *sc = &ld->sc;
+	size_t n_before = sc->n_pieces;
+	bool is_open = false;
+
+	for (struct part *part = topic.first; part < topic.end; part++) {
+		bool may_change = !part->is_fixed && (sc->is_balance || part->needs_leader);
+
+		is_open |= may_change;
+		if (may_change && takes_part(ld->pm, part))
+			add_piece(ld, part, 0, price_of_new_leader(ld, part));
+	}
+	struct row *row = is_open ? aim_at_topic(ld, topic) : NULL;
+
+	for (size_t i = n_before; i < sc->n_pieces; i++)
+		sc->pieces[i].topic = row;
+}
+
+static void reorder(struct leading *ld, int place)
+{
+	for (const struct piece *piece = ld->sc.pieces; piece < ld->sc.pieces + ld->sc.n_pieces;
+		piece++) {
+		struct part *part = piece->part;
+		int from = place;
+
+		while (part->replicas[from].node != piece->at.node)
+			from++;
+		if (from != place)
+			placement_reorder(ld->pm, part, from, place);
+	}
+}
+
+static double all_distances(const struct score *sc)
+{
+	double sum = 0;
+
+	for (enum measure m = 0; m < MEASURES; m++)
+		sum += score_distance(sc, m) * sc->slopes[m];
+	return sum;
+}
+
+static bool changes_anything(const struct placement *pm)
+{
+	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		if (placement_changes(part))
+			return true;
 	return false;
 }
 
-/* Of the nodes where a cheapest path may begin, the one with the most leaders; or NOWHERE. */
-static int first_node(const struct flow *fl)
+/* An order that is even, or that can hardly be improved, is no reason for a plan. */
+static void search_order(struct leading *ld, int place)
 {
-	const struct node *nodes = fl->pm->nodes;
-	int best = NOWHERE;
+	struct score *sc = &ld->sc;
+	bool is_only_reason = sc->is_balance && !changes_anything(ld->pm);
+	int n_uneven = score_count_uneven(sc);
+	double distance = all_distances(sc);
 
-	for (int i = 0; i < fl->pm->n_nodes; i++)
-		if (!fl->is_visited[i] && nodes[i].n_leaders > 0 &&
-			(best == NOWHERE || nodes[i].n_leaders > nodes[best].n_leaders) &&
-			fl->reach[i] == node_cost(fl, i, -1))
-			best = i;
-	return best;
+	if (n_uneven == 0 && (is_only_reason || sc->role == ROLE_SUCCESSOR))
+		return;
+	search_lower_score(sc);
+	bool has_gained = score_count_uneven(sc) < n_uneven ||
+		all_distances(sc) < distance * (1 - LEAST_GAIN);
+
+	if (has_gained || !is_only_reason)
+		reorder(ld, place);
+	else
+		score_undo(sc);
 }
 
-static int64_t distance_of(const struct flow *fl)
+static void aim_at_led_bytes(struct leading *ld)
 {
-	int64_t distance = 0;
+	struct row *row = add_row(ld, MEASURE_LED, placement_parts(ld->pm), MEASURE_LED);
 
-	for (const struct node *node = fl->pm->nodes; node < fl->pm->nodes + fl->pm->n_nodes;
-		node++)
-		distance += node->is_up ? band_distance(fl->band, node->n_leaders) : 0;
-	return distance;
+	row->unit = ld->per_byte;
+	row->margin = (int64_t)(row_mean_ideal(row) * LED_MARGIN);
+	if (ld->pm->evens_each_topic)
+		row_release(row);
+	ld->sc.of[MEASURE_LED] = row;
 }
 
-static void improve(struct flow *fl)
+static struct uneven_topics order_leaders(struct placement *pm, bool is_balance)
 {
-	while (find_costs(fl))
-		for (int from; (from = first_node(fl)) != NOWHERE;)
-			pass_on(fl, from);
+	struct leading ld;
+
+	leading_init(&ld, pm, ROLE_LEADER, is_balance);
+	ld.sc.of[MEASURE_LEADERS] =
+		add_row(&ld, MEASURE_LEADERS, placement_parts(pm), MEASURE_LEADERS);
+	if (ld.per_byte > 0)
+		aim_at_led_bytes(&ld);
+	if (ld.per_byte > 0 && !is_balance)
+		aim_at_senders(&ld);
+	for (struct parts topic = { 0 }; placement_next_topic(pm, &topic);)
+		add_topic(&ld, topic);
+	search_order(&ld, 0);
+	struct uneven_topics uneven = score_uneven_topics(&ld.sc);
+
+	score_fini(&ld.sc);
+	return uneven;
 }
 
-int64_t spread_leaders(struct placement *pm)
-{
-	struct flow fl = { .pm = pm, .band = placement_leader_band(pm), .n_edges = 1 };
-	size_t n = (size_t)pm->n_nodes + 1;
+/* ---- successors ---- */
 
-	if (distance_of(&fl) == 0 && !pm->all_leaders)
-		return 0;
-	fl.stacks = mem_array(n * n, COSTS * sizeof(*fl.stacks));
-	fl.pairs = mem_array(n, (n / 64 + 1) * sizeof(*fl.pairs));
-	fl.reach = mem_array(n, sizeof(*fl.reach));
-	fl.is_visited = mem_array(n, sizeof(*fl.is_visited));
-	fl.leading = mem_array(pm->n_parts + 1, sizeof(*fl.leading));
-	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
-		if (part->is_fixed || !pm->nodes[part->replicas[0].node].is_up)
-			continue;
-		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
-			re->can_lead = placement_can_lead(pm, re);
-		add_edges(&fl, part);
+/* After the loss of a broker, each other broker has its own leaders and those that it inherits. */
+static void aim_at_failover(struct leading *ld)
+{
+	const struct placement *pm = ld->pm;
+	int n = pm->n_nodes;
+	struct row *row = score_add_row(&ld->sc, MEASURE_FAILOVER, n * n, 1);
+	int64_t total = 0;
+	int n_up = 0;
+
+	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		total += takes_part(pm, part);
+		if (takes_part(pm, part) && part->n > 1)
+			row->v[part->replicas[0].node * n + part->replicas[1].node].value++;
 	}
-	improve(&fl);
-	/* Squares alone would reach the same objective, but with a search for each distance. */
-	fl.squares_distances = distance_of(&fl) > 1;
-	if (fl.squares_distances)
-		improve(&fl);
-	mem_free(&fl.stacks);
-	mem_free(&fl.pairs);
-	mem_free(&fl.edges);
-	mem_free(&fl.leading);
-	mem_free(&fl.reach);
-	mem_free(&fl.is_visited);
-	return distance_of(&fl);
+	for (int i = 0; i < n; i++)
+		n_up += pm->nodes[i].is_up;
+	shares_divide_evenly(ld->nodes, n, total, ld->ideals);
+	for (int heir = 0; heir < n && n_up > 1; heir++) {
+		double then = ld->ideals[heir] * n_up / (n_up - 1);
+		int64_t limit = measure_band(MEASURE_FAILOVER, then, pm->tolerance).high;
+		/* Too many leaders of its own are another measure's fault. */
+		int64_t own = MIN(pm->nodes[heir].n_leaders,
+			measure_band(MEASURE_LEADERS, ld->ideals[heir], pm->tolerance).high);
+
+		for (int lost = 0; lost < n && pm->nodes[heir].is_up; lost++)
+			tally_aim(&row->v[lost * n + heir], then - ld->ideals[heir],
+				(struct band){ .high = limit - own });
+	}
+	ld->sc.of[MEASURE_FAILOVER] = row;
+}
+
+static void order_successors(struct placement *pm, bool is_balance)
+{
+	struct leading ld;
+
+	if (pm->evens_each_topic)
+		return;
+	leading_init(&ld, pm, ROLE_SUCCESSOR, is_balance);
+	aim_at_failover(&ld);
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		bool may_change = !part->is_fixed && (is_balance || placement_changes(part));
+
+		if (may_change && part->n > 2 && takes_part(pm, part))
+			add_piece(&ld, part, 1, SUCCESSOR_PRICE);
+	}
+	search_order(&ld, 1);
+	score_fini(&ld.sc);
+}
+
+struct uneven_topics balance_leaders(struct placement *pm)
+{
+	struct uneven_topics uneven = order_leaders(pm, true);
+
+	order_successors(pm, true);
+	return uneven;
+}
+
+void choose_leaders(struct placement *pm)
+{
+	order_leaders(pm, false);
+	order_successors(pm, false);
 }

@@ -12,7 +12,6 @@ void placement_init(struct placement *pm, size_t n_nodes, size_t most_parts)
 	*pm = (struct placement){ .n_nodes = (int)n_nodes,
 		.budget = INT64_MAX,
 		.tolerance = GOAL_TOLERANCE,
-		.n_sharing = 1,
 		.ar = arena_new(0) };
 	pm->nodes = placement_array(pm, n_nodes, struct node);
 	pm->parts = placement_array(pm, most_parts, struct part);
@@ -33,45 +32,45 @@ struct part *placement_add_part(
 	part->tp = tp;
 	part->pt = pt;
 	part->replicas = arena_alloc(pm->ar, (size_t)most_replicas * sizeof(*part->replicas));
+	part->sender = NOWHERE;
 	part->can_name_dir = plan_can_name_dir(tp->name, pt->id);
 	return part;
-}
-
-static void count_on_node(struct placement *pm, const struct replica *re, int sign)
-{
-	if (re->node == NOWHERE)
-		return;
-	struct node *node = &pm->nodes[re->node];
-
-	node->load += sign * re->part->weight;
-	node->n_replicas += sign;
-	node->n_leaders += replica_leads(re) ? sign : 0;
 }
 
 static void count(struct placement *pm, const struct replica *re, int sign)
 {
 	const struct part *part = re->part;
 
-	count_on_node(pm, re, sign);
-	if (!replica_is_copy(re))
+	if (re->node == NOWHERE)
 		return;
-	struct disk *disk = &pm->nodes[re->node].disks[re->disk];
+	struct node *node = &pm->nodes[re->node];
 
-	disk->n_empty += part->bytes == 0 ? sign : 0;
+	node->load += sign * part->weight;
+	node->n_replicas += sign;
+	node->n_leaders += replica_leads(re) ? sign : 0;
+	if (re->disk == NOWHERE)
+		return;
+	struct disk *disk = &node->disks[re->disk];
+
+	disk->n_replicas += sign;
 	disk->bytes += sign * part->bytes;
+	if (re->node == re->home)
+		return;
 	disk->room -= sign * part->bytes;
 	pm->budget -= sign * part->bytes;
-	if (part->slack) {
-		part->slack[re->node].gain -= sign * part->share;
-		part->slack[re->home].give -= sign * part->share;
-	}
 }
 
 struct replica *placement_add_replica(struct placement *pm, struct part *part, int home)
 {
 	struct replica *re = &part->replicas[part->n++];
 
-	*re = (struct replica){ part, home, home, NOWHERE, NOWHERE, NOWHERE, .is_lost = false };
+	*re = (struct replica){ .part = part,
+		.home = home,
+		.node = home,
+		.disk = NOWHERE,
+		.old_disk = NOWHERE,
+		.home_disk = NOWHERE,
+		.only = NOWHERE };
 	count(pm, re, 1);
 	return re;
 }
@@ -142,7 +141,7 @@ void placement_put(struct placement *pm, struct replica *re, struct spot to)
 
 void placement_move(struct placement *pm, struct replica *re, int node)
 {
-	struct spot to = { node, NOWHERE };
+	struct spot to = { node, node == re->home ? re->old_disk : NOWHERE };
 
 	if (node != NOWHERE && node != re->home)
 		to.disk = placement_best_disk(pm, re->part, node);
@@ -168,61 +167,32 @@ void placement_restore(struct placement *pm, struct replicas set, const struct s
 		placement_put(pm, set.v[i], spots[i]);
 }
 
-void placement_settle(struct placement *pm)
+void placement_reorder(struct placement *pm, struct part *part, int from, int to)
 {
-	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
-		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
-			if (replica_is_copy(re)) {
-				*re = (struct replica){ part, re->node, re->node, NOWHERE, re->disk,
-					NOWHERE, .is_lost = false };
-				part->crowding = placement_crowding(pm, part);
-				part->needs_entry = true;
-			}
+	struct replica moved = part->replicas[from];
+
+	pm->nodes[part->replicas[0].node].n_leaders--;
+	for (int step = from < to ? 1 : -1; from != to; from += step)
+		part->replicas[from] = part->replicas[from + step];
+	part->replicas[to] = moved;
+	pm->nodes[part->replicas[0].node].n_leaders++;
+	part->needs_entry = true;
 }
 
-struct part *placement_next_topic(const struct placement *pm, struct part *part)
+struct parts placement_parts(const struct placement *pm)
 {
-	const struct topic *tp = part->tp;
-
-	while (part < pm->parts + pm->n_parts && part->tp == tp)
-		part++;
-	return part;
+	return (struct parts){ .first = pm->parts, .end = pm->parts + pm->n_parts };
 }
 
-static void count_view(struct placement *pm, const struct placement *view, int sign)
+bool placement_next_topic(const struct placement *pm, struct parts *topic)
 {
-	for (const struct part *part = view->parts; part < view->parts + view->n_parts; part++)
-		for (int i = 0; i < part->n; i++)
-			count_on_node(pm, &part->replicas[i], sign);
-}
+	struct part *end = pm->parts + pm->n_parts;
 
-void placement_open_view(
-	struct placement *view, struct placement *pm, struct part *first, struct arena *ar)
-{
-	*view = *pm;
-	view->ar = ar;
-	view->parts = first;
-	view->n_parts = (size_t)(placement_next_topic(pm, first) - first);
-	view->nodes = placement_array(view, pm->n_nodes, struct node);
-	count_view(pm, view, -1);
-	for (int i = 0; i < pm->n_nodes; i++) {
-		struct node *node = &view->nodes[i];
-
-		*node = pm->nodes[i];
-		node->other_load = node->load;
-		node->other_leaders = node->n_leaders;
-		node->load = node->n_replicas = node->n_leaders = 0;
-	}
-	count_view(view, view, 1);
-}
-
-void placement_close_view(struct placement *view, struct placement *pm)
-{
-	for (struct part *part = view->parts; part < view->parts + view->n_parts; part++)
-		part->weight = pm->counts_replicas ? 1 : part->bytes;
-	count_view(pm, view, 1);
-	pm->budget = view->budget;
-	arena_clear(view->ar);
+	topic->first = topic->end ? topic->end : pm->parts;
+	topic->end = topic->first;
+	while (topic->end < end && topic->end->tp == topic->first->tp)
+		topic->end++;
+	return topic->first < end;
 }
 
 bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot)
@@ -234,24 +204,39 @@ bool placement_fits(const struct placement *pm, const struct part *part, struct 
 		(!disk->has_limit || disk->room >= part->bytes);
 }
 
-/* Empty partitions are expected to grow to the mean size, or they would all go to one disk. */
-static bool is_roomier(const struct placement *pm, const struct disk *a, const struct disk *b)
+bool placement_is_small(const struct placement *pm, const struct part *part)
 {
-	int64_t growth = (a->n_empty - b->n_empty) * pm->mean_bytes;
+	return part->bytes <= pm->mean_bytes / 8;
+}
 
-	if (a->has_limit && b->has_limit && a->room - b->room != growth)
-		return a->room - b->room > growth;
-	return b->bytes - a->bytes > growth;
+static double fill_with(const struct disk *disk, int64_t bytes)
+{
+	double used = (double)disk->bytes + (double)disk->volume.foreign + (double)bytes;
+
+	return used / (double)disk->volume.size;
+}
+
+/* Compares the disks as they would be with a copy of this size. */
+static bool is_emptier(const struct disk *a, const struct disk *b, int64_t bytes, bool by_count)
+{
+	if (by_count && a->n_replicas != b->n_replicas)
+		return a->n_replicas < b->n_replicas;
+	if (a->volume.size <= 0 || b->volume.size <= 0)
+		return a->bytes < b->bytes;
+	if (fill_with(a, bytes) != fill_with(b, bytes))
+		return fill_with(a, bytes) < fill_with(b, bytes);
+	return a->volume.size != b->volume.size ? a->volume.size > b->volume.size : a->bytes < b->bytes;
 }
 
 int placement_best_disk(const struct placement *pm, const struct part *part, int node)
 {
 	const struct disk *disks = pm->nodes[node].disks;
+	bool is_small = placement_is_small(pm, part);
 	int best = NOWHERE;
 
 	for (int i = 0; i < pm->nodes[node].n_disks; i++)
 		if (placement_fits(pm, part, (struct spot){ node, i }) &&
-			(best == NOWHERE || is_roomier(pm, &disks[i], &disks[best])))
+			(best == NOWHERE || is_emptier(&disks[i], &disks[best], part->bytes, is_small)))
 			best = i;
 	return best;
 }
@@ -279,24 +264,14 @@ bool placement_is_candidate(const struct placement *pm, const struct replica *re
 	return !pm->needs_own_rack || placement_rack_mates(pm, re, node) == 0;
 }
 
-static bool is_within_limits(const struct placement *pm, const struct replica *re, int node)
-{
-	const struct part *part = re->part;
-
-	if (part->slack && part->slack[node].gain < part->share)
-		return false;
-	return replica_is_copy(re) ||
-		(part->bytes <= pm->budget &&
-			(!part->slack || part->slack[re->home].give >= part->share));
-}
-
 bool placement_accepts(const struct placement *pm, const struct replica *re, int node)
 {
-	return placement_is_candidate(pm, re, node) && is_within_limits(pm, re, node) &&
+	return placement_is_candidate(pm, re, node) &&
+		(replica_is_copy(re) || re->part->bytes <= pm->budget) &&
 		placement_best_disk(pm, re->part, node) != NOWHERE;
 }
 
-static bool keeps_racks(const struct placement *pm, struct replica *re, int node)
+bool placement_keeps_racks(const struct placement *pm, struct replica *re, int node)
 {
 	if (re->part->crowding == 0)
 		return placement_rack_mates(pm, re, node) == 0;
@@ -311,7 +286,7 @@ static bool keeps_racks(const struct placement *pm, struct replica *re, int node
 
 bool placement_allows(const struct placement *pm, struct replica *re, int node)
 {
-	return node != re->node && keeps_racks(pm, re, node) &&
+	return node != re->node && !re->part->keeps_nodes && placement_keeps_racks(pm, re, node) &&
 		(node == re->home || placement_accepts(pm, re, node));
 }
 
@@ -320,7 +295,7 @@ bool placement_can_lead(const struct placement *pm, const struct replica *re)
 	const struct partition *pt = re->part->pt;
 	const struct node *node = &pm->nodes[re->node];
 
-	return node->is_up && !node->is_excluded && !re->is_lost &&
+	return node->is_up && !node->is_excluded && !re->is_unfit &&
 		(replica_is_copy(re) || pt->n_isr == 0 || ids_has(pt->isr, pt->n_isr, node->id) ||
 			!ids_has(pt->ids, pt->n_replicas, node->id));
 }
@@ -353,49 +328,31 @@ int64_t placement_crowding(const struct placement *pm, const struct part *part)
 		}
 		repeats += pairs > before;
 	}
-	return repeats * REPLICAS_MAX * REPLICAS_MAX + pairs;
+	return repeats * CROWDING_REPEAT + pairs;
 }
 
-int64_t placement_unevenness(const struct placement *pm)
+bool placement_changes(const struct part *part)
 {
-	int64_t total = 0, sum = 0;
-	int shift = 0;
-
-	for (int i = 0; i < pm->n_nodes; i++)
-		total += pm->nodes[i].load;
-	while (total >> shift > INT32_MAX)
-		shift++;
-	for (int i = 0; i < pm->n_nodes; i++)
-		sum += (pm->nodes[i].load >> shift) * (pm->nodes[i].load >> shift);
-	return sum;
+	for (int i = 0; i < part->n; i++)
+		if (part->replicas[i].node == NOWHERE || replica_is_copy(&part->replicas[i]))
+			return true;
+	return part->leader != 0 || part->needs_entry;
 }
 
-static struct band band_of(const struct placement *pm, bool of_leaders)
+int placement_sender(const struct part *part, int leader)
 {
-	int64_t total = 0, n = 0;
-
-	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
-		if (node->is_up) {
-			total += of_leaders ? node->n_leaders : node->load;
-			n++;
-		}
-	if (n == 0)
-		return (struct band){ 0, 0 };
-	int64_t unit = 1000 * n, whole = total / unit, rest = total % unit;
-	int64_t less = 1000 - pm->tolerance, more = 1000 + pm->tolerance;
-	int64_t low = whole * less + (rest * less + unit - 1) / unit;
-	int64_t high = whole * more + rest * more / unit;
-
-	return (struct band){ low < total / n ? low : total / n,
-		larger(high, (total + n - 1) / n) };
+	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+		if (re->node == leader && re->home == leader)
+			return leader;
+	return part->sender;
 }
 
-struct band placement_load_band(const struct placement *pm)
+struct share_node placement_share_node(const struct placement *pm, int at)
 {
-	return band_of(pm, false);
-}
+	const struct node *node = &pm->nodes[at];
 
-struct band placement_leader_band(const struct placement *pm)
-{
-	return band_of(pm, true);
+	return (struct share_node){ .rack = node->rack,
+		.takes_part = node->is_up,
+		.disks = node->volume,
+		.stored = node->stored };
 }

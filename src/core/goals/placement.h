@@ -8,8 +8,9 @@
 
 #include "base/mem.h"
 #include "core/cluster/cluster.h"
+#include "core/reassign/shares.h"
 
-enum { NOWHERE = -1 };
+enum { NOWHERE = -1, CROWDING_REPEAT = REPLICAS_MAX * REPLICAS_MAX };
 
 /* No sum of sizes in a placement is larger, so the optimisers' arithmetic can't overflow. */
 #define PLACEMENT_BYTES_MAX (INT64_C(1) << 56)
@@ -17,8 +18,10 @@ enum { NOWHERE = -1 };
 struct disk {
 	const char *path; /* NULL: the plan doesn't name it */
 	int64_t room;     /* bytes at the peak, so a replica that leaves frees nothing */
-	int64_t bytes;
-	int n_empty; /* copies of empty partitions */
+	int64_t stored;   /* before the plan */
+	int64_t bytes;    /* with the copies, and without the replicas that leave */
+	int n_replicas;   /* the same */
+	struct share_disks volume;
 	bool has_limit;
 };
 
@@ -26,8 +29,9 @@ struct node {
 	int64_t load; /* the sum of the weights */
 	int64_t led;  /* only in a balance of traffic: the weights that it leads */
 	int n_replicas, n_leaders;
-	int64_t other_load; /* in the view of a topic: of all other topics */
-	int other_leaders;
+	int64_t other_load; /* of a log dir: the part of `load` that is no partition's */
+	int64_t stored;     /* the bytes of its replicas before the plan */
+	struct share_disks volume;
 	int32_t id;     /* of a broker */
 	int rack;       /* the first node of its rack; a node without a rack is alone in one */
 	bool is_up;     /* counts for the mean */
@@ -43,12 +47,14 @@ struct node {
 struct replica {
 	struct part *part;
 	int home, node; /* before and after; NOWHERE: added by the goal, or not placed */
-	int disk;       /* of a copy */
+	int disk;       /* of a copy; at home, `old_disk` */
+	int old_disk;   /* where it is today, if the goal has read that; else NOWHERE */
 	int home_disk;  /* where the goal has put it at home; else NOWHERE */
 	int only;       /* the only node that it may go to; NOWHERE: any */
-	bool is_lost;   /* so it can't lead; set by the goal that keeps such replicas */
+	uint8_t reason; /* of a copy: the enum measure that has chosen its node, or MEASURES */
+	bool is_unfit;  /* to lead: it is lost, or as a leader it could lose records */
 	bool is_evicted; /* it moves only because its broker is cordoned */
-	bool can_lead;   /* placement_can_lead, during spread_leaders */
+	bool can_lead;   /* placement_can_lead, while the order is chosen */
 };
 
 /* A node with an old copy of a partition, which may be of an earlier topic. */
@@ -57,29 +63,21 @@ struct barred {
 	struct barred *next;
 };
 
-/* How much of a topic a node may still gain and give, in shares, for the topic to stay even. */
-struct slack {
-	int64_t gain, give;
-};
-
 struct part {
 	const struct topic *tp;
 	const struct partition *pt;
 	struct replica *replicas;
 	struct barred *barred;
 	int64_t bytes, weight; /* for disks, and for the balance */
-	struct slack *slack;   /* of its topic, for each node; NULL: no limit */
-	int64_t share;         /* its weight within its topic */
 	int64_t crowding;      /* placement_crowding before the plan */
 	int n, leader;         /* `leader` is the index of the preferred leader */
 	bool is_fixed;         /* the plan may not change it */
+	int sender;            /* the node that leads it today, or NOWHERE */
+	bool keeps_nodes;      /* a balance may only reorder it */
+	bool needs_leader;     /* the goal takes its preferred leader away */
+	bool is_of_large_topic;
 	bool needs_entry;      /* even if no replica is a copy */
 	bool can_name_dir;
-};
-
-/* The loads that count as balanced. */
-struct band {
-	int64_t low, high;
 };
 
 struct placement {
@@ -90,11 +88,13 @@ struct placement {
 	int64_t mean_bytes;   /* of a partition */
 	int64_t budget;       /* the bytes that may still be copied */
 	int tolerance;        /* of the bands, in tenths of a percent */
-	int n_sharing;        /* placements that share one budget of steps */
+	bool has_budget;      /* the operator has limited it */
 	bool counts_replicas; /* each weight is 1 */
-	bool takes_smallest;  /* although the weights are equal, the bytes differ */
+	bool has_dirs_as_nodes;
+	bool evens_each_topic; /* before the totals */
+	bool wants_reasons;
+	bool was_uneven; /* so a balance has searched */
 	bool needs_own_rack;  /* a copy may only go to a rack that its partition isn't in */
-	const struct band *all_leaders; /* in a view: the band for the leaders of all topics */
 	struct arena *ar;
 };
 
@@ -104,9 +104,22 @@ struct replicas {
 	size_t n;
 };
 
+/* Adjacent partitions. */
+struct parts {
+	struct part *first, *end;
+};
+
+/* The selected topics that stay uneven. */
+struct uneven_topics {
+	const struct topic *example;
+	size_t n;
+};
+
 struct spot {
 	int node, disk;
 };
+
+#define NO_SPOT ((struct spot){ NOWHERE, NOWHERE })
 
 /* Cleared, and freed with the placement. `n` may be 0. */
 #define placement_array(pm, n, type) \
@@ -127,27 +140,24 @@ void placement_move(struct placement *pm, struct replica *re, int node); /* to t
 void placement_set_leader(struct placement *pm, struct part *part, int leader);
 void placement_save(struct replicas set, struct spot *spots);
 void placement_restore(struct placement *pm, struct replicas set, const struct spot *spots);
-/* Makes each copy's node its home, so that another optimiser can start from there. */
-void placement_settle(struct placement *pm);
+/* Moves a replica to another place of its list, whose first replica must be the leader. */
+void placement_reorder(struct placement *pm, struct part *part, int from, int to);
 
-/*
- * A view is a placement of only the topic that begins with `first`, on the same disks. It lives in
- * `ar`. Don't use `pm` while the view is open. Closing it restores the weights and clears `ar`.
- */
-void placement_open_view(
-	struct placement *view, struct placement *pm, struct part *first, struct arena *ar);
-void placement_close_view(struct placement *view, struct placement *pm);
-/* The first partition of the next topic, or the end. */
-struct part *placement_next_topic(const struct placement *pm, struct part *part);
+struct parts placement_parts(const struct placement *pm);
+/* Advances to the next topic, or from a cleared `topic` to the first. False at the end. */
+bool placement_next_topic(const struct placement *pm, struct parts *topic);
 
 bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot);
-/* Of the disks that fit, the one with the most room, else the fewest bytes; or NOWHERE. */
+/* Its number matters more to a disk than its size. */
+bool placement_is_small(const struct placement *pm, const struct part *part);
+/* Of the disks that fit, the emptiest one; or NOWHERE. */
 int placement_best_disk(const struct placement *pm, const struct part *part, int node);
 bool placement_is_barred(const struct part *part, int node);
 /* The node is open and not barred, and no replica of the partition is, was or must be there. */
 bool placement_is_candidate(const struct placement *pm, const struct replica *re, int node);
-/* The node is a candidate and has room, and the budget and the slack allow the copy. */
+/* The node is a candidate and has room, and the budget allows the copy. */
 bool placement_accepts(const struct placement *pm, const struct replica *re, int node);
+bool placement_keeps_racks(const struct placement *pm, struct replica *re, int node);
 /* The replica's home, or another node that accepts it, and the rack spread gets no worse. */
 bool placement_allows(const struct placement *pm, struct replica *re, int node);
 /* The node is up, and the replica is new or in sync. */
@@ -156,12 +166,11 @@ bool placement_can_lead(const struct placement *pm, const struct replica *re);
 int placement_rack_mates(const struct placement *pm, const struct replica *re, int node);
 /* 0 if no two replicas share a rack. Fewer racks give more, then more pairs in one rack. */
 int64_t placement_crowding(const struct placement *pm, const struct part *part);
-/* The sum of the squared loads, scaled to fit. Comparable only at equal total load. */
-int64_t placement_unevenness(const struct placement *pm);
-
-/* The tolerance around the mean of the nodes that are up; at least the next whole numbers. */
-struct band placement_load_band(const struct placement *pm);
-struct band placement_leader_band(const struct placement *pm);
+/* The partition needs an entry in the plan. */
+bool placement_changes(const struct part *part);
+/* The node that sends the copies. A new `leader` that has the data can be elected first. */
+int placement_sender(const struct part *part, int leader);
+struct share_node placement_share_node(const struct placement *pm, int at);
 
 /* A fixed sequence below `n`: Knuth's linear congruential generator for MMIX. */
 static inline size_t placement_random(uint64_t *state, size_t n)
@@ -170,19 +179,9 @@ static inline size_t placement_random(uint64_t *state, size_t n)
 	return (size_t)((*state >> 33) % n);
 }
 
-static inline int64_t above(int64_t value, int64_t limit)
-{
-	return value > limit ? value - limit : 0;
-}
-
 static inline int64_t larger(int64_t a, int64_t b)
 {
 	return a > b ? a : b;
-}
-
-static inline int64_t band_distance(struct band band, int64_t load)
-{
-	return above(load, band.high) + above(band.low, load);
 }
 
 /* Compares two lists of criteria. The first criterion that differs decides. */

@@ -2,6 +2,7 @@
 /* Names the rule that has decided each change of a finished placement. */
 #include "base/str.h"
 #include "context.h"
+#include "core/reassign/measures.h"
 
 static enum plan_reason why_it_leaves(
 	const struct goal_context *gc, const struct part *part, int32_t broker)
@@ -29,14 +30,26 @@ static enum plan_reason why_it_leaves(
 	}
 }
 
-static enum plan_reason what_is_evened(const struct goal_context *gc, const struct part *part)
+static enum plan_reason what_is_evened(const struct goal_context *gc, const struct replica *re)
 {
 	if (gc->goal->by_traffic)
 		return REASON_EVEN_TRAFFIC;
-	return gc->pm.counts_replicas || part->bytes == 0 ? REASON_EVEN_COUNTS : REASON_EVEN_BYTES;
+	switch (re->reason) {
+	case MEASURE_TOPIC:
+		return REASON_EVEN_TOPIC;
+	case MEASURE_BYTES:
+	case MEASURE_DIR_BYTES:
+		return gc->pm.counts_replicas ? REASON_EVEN_COUNTS : REASON_EVEN_BYTES;
+	case MEASURE_REPLICAS:
+		return REASON_EVEN_COUNTS;
+	case MEASURE_LEADERS:
+		return REASON_EVEN_LEADERS;
+	default:
+		return REASON_AS_GOOD;
+	}
 }
 
-/* The rules in the order of place.c: the first one that leaves no other broker has decided. */
+/* The rules in the order of score.c: the first one that leaves no other broker has decided. */
 static enum plan_reason why_it_arrives(const struct goal_context *gc, const struct replica *re)
 {
 	const struct placement *pm = &gc->pm;
@@ -46,12 +59,12 @@ static enum plan_reason why_it_arrives(const struct goal_context *gc, const stru
 	if (gc->goal->kind == GOAL_REPLACE && re->only != NOWHERE)
 		return REASON_REPLACEMENT;
 	if (goal_balances_brokers(gc->goal->kind))
-		return what_is_evened(gc, re->part);
+		return what_is_evened(gc, re);
 	for (int node = 0; node < pm->n_nodes; node++) {
 		if (!placement_accepts(pm, re, node))
 			continue;
 		if (placement_rack_mates(pm, re, node) <= mates)
-			return what_is_evened(gc, re->part);
+			return what_is_evened(gc, re);
 		has_rival = true;
 	}
 	return has_rival || pm->needs_own_rack ? REASON_BEST_RACK : REASON_ONLY_BROKER;

@@ -44,7 +44,7 @@ static int64_t round_up(double value)
 	return value - (double)whole > ROUNDING_ERROR ? whole + 1 : whole;
 }
 
-static double margin_of(enum measure measure, int tolerance)
+double measure_margin(enum measure measure, int tolerance)
 {
 	if (tolerance < GOAL_TOLERANCE && limits[measure].narrows)
 		return tolerance / 1000.0;
@@ -58,7 +58,7 @@ static double base_of(enum measure measure, double ideal)
 
 struct band measure_band(enum measure measure, double ideal, int tolerance)
 {
-	double margin = margin_of(measure, tolerance);
+	double margin = measure_margin(measure, tolerance);
 	struct band band = { .high = round_down(base_of(measure, ideal) * (1 + margin)) };
 
 	band.high = MAX(band.high, round_up(ideal));

@@ -28,6 +28,9 @@ static const char *const reason_texts[PLAN_REASONS] = {
 	[REASON_EVEN_COUNTS] = "evens counts",
 	[REASON_EVEN_TRAFFIC] = "evens traffic",
 	[REASON_EVEN_DIRS] = "balances its log dirs",
+	[REASON_EVEN_TOPIC] = "spreads its topic",
+	[REASON_EVEN_LEADERS] = "evens leaders",
+	[REASON_AS_GOOD] = "as good as others",
 };
 
 struct asked_row {

@@ -197,9 +197,9 @@ static void rack_spread_comes_before_balance(void **state)
 {
 	(void)state;
 	given("abab", "1,2 3 3", 10);
-	expect(GOAL_DRAIN, "1", "t0=3,2");
+	expect(GOAL_DRAIN, "1", "t0=2,3");
 	fixture_plan_broker(fp, 4)->rack = NULL;
-	expect(GOAL_DRAIN, "1", "t0=4,2 warning:rack-unknown");
+	expect(GOAL_DRAIN, "1", "t0=2,4 warning:rack-unknown");
 }
 
 static void empty_partitions_spread_by_count(void **state)
@@ -377,7 +377,7 @@ static void leaders_pass_along_a_chain_but_not_to_a_lagging_replica(void **state
 	given("---", "1 1,2 2,3", 10);
 	expect(GOAL_SPREAD_LEADERS, "", "t1=2,1 t2=3,2");
 	partition(2)->out_of_sync = 2;
-	expect(GOAL_SPREAD_LEADERS, "", "warning:leaders-not-balanced info:nothing-to-do");
+	expect(GOAL_SPREAD_LEADERS, "", "info:nothing-to-do");
 }
 
 static void a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions(void **state)
@@ -390,12 +390,12 @@ static void a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions(vo
 	assert_int_equal(entries_with(3, 1), 2);
 }
 
-static void a_band_that_is_out_of_reach_is_reported(void **state)
+static void a_balance_comes_as_near_as_it_can(void **state)
 {
 	(void)state;
 	given("--", "1 1", 10);
 	partition(0)->bytes = 1000;
-	expect(GOAL_ADD, "2", "t1=2 warning:not-balanced");
+	expect(GOAL_ADD, "2", "t1=2");
 }
 
 static void dir_moves_on_two_brokers_share_an_entry(void **state)
@@ -419,16 +419,16 @@ static void no_replicas_swap_for_a_negligible_gain(void **state)
 {
 	given_in_two_dirs("1 1 1 1/d2 1/d2 1/d2 1/d2",
 		(int64_t[]){ 1002532, 1002288, 1161, 3006470, 1002470, 1002348, 1161, 0 });
-	expect(GOAL_BALANCE_DIRS, "1", "t4=1/d1 t6=1/d1 warning:not-balanced");
+	expect(GOAL_BALANCE_DIRS, "1", "t4=1/d1");
 }
 
 static void a_replica_changes_its_broker_only_for_a_real_gain(void **state)
 {
 	given("--", "1 2 2", 1000000);
 	partition(1)->bytes = 1000060;
-	expect(GOAL_REBALANCE, "", "warning:not-balanced info:nothing-to-do");
+	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
 	partition(1)->bytes = 1200000;
-	expect(GOAL_REBALANCE, "", "t2=1 warning:not-balanced");
+	expect(GOAL_REBALANCE, "", "t2=1");
 }
 
 static void a_replica_that_is_moving_between_dirs_counts_at_its_target(void **state)
@@ -487,7 +487,9 @@ static void the_totals_of_the_leaders_come_second_to_a_selected_topic(void **sta
 	strset_fill(&selection, (const char *[]){ "u" }, 1);
 	expect(GOAL_SPREAD_LEADERS, "", "u0=2,1");
 	fixture_plan_topic(fp, "u", "1,2 1,2", 10);
-	expect(GOAL_SPREAD_LEADERS, "", "u1=2,1");
+	make(GOAL_SPREAD_LEADERS, "");
+	assert_int_equal(plan->n, 1);
+	assert_int_equal(entries_with(2, 1), 1);
 }
 
 static void a_dropped_preferred_leader_is_followed_by_an_in_sync_replica(void **state)
@@ -506,7 +508,7 @@ static void a_goal_avoids_a_broker_with_an_old_copy(void **state)
 	(void)state;
 	given("----", "1,2", 10);
 	partition(0)->orphan_on = 3;
-	expect(GOAL_DRAIN, "1", "t0=4,2");
+	expect(GOAL_DRAIN, "1", "t0=2,4");
 	expect(GOAL_REPLACE, "1=3", "t0=4,2 warning:replacement-has-replica");
 	assert_non_null(strstr(plan->findings[0].text, "old copy"));
 	expect(GOAL_FACTOR, "4", "t0=1,2,4 error:cannot-place");
@@ -662,8 +664,8 @@ static void limits_choose_the_targets_and_the_topics(void **state)
 {
 	given("----", "1,2", 10);
 	fixture_plan_topic(fp, "u", "1", 10);
-	expect(GOAL_DRAIN, "1 --to 4", "t0=4,2 u0=4");
-	expect(GOAL_DRAIN, "1 --exclude-brokers 3 --exclude-topic u", "t0=4,2 info:not-selected");
+	expect(GOAL_DRAIN, "1 --to 4", "t0=2,4 u0=4");
+	expect(GOAL_DRAIN, "1 --exclude-brokers 3 --exclude-topic u", "t0=2,4 info:not-selected");
 	expect(GOAL_DRAIN, "1 --to 2", "t0=1,2 u0=2 error:cannot-place");
 	assert_non_null(strstr(plan->findings[0].text, "--to"));
 	expect(GOAL_FACTOR, "2 --to 3", "u0=1,3");
@@ -705,8 +707,7 @@ static void each_selected_topic_becomes_even_although_the_totals_are(void **stat
 	given("--", "1 1 1 1", 10);
 	fixture_plan_topic(fp, "u", "2 2 2 2", 10);
 	fixture_plan_topic(fp, "v", "2 2 2 2", 0);
-	expect(GOAL_REBALANCE, "--exclude-topic v",
-		"warning:leaders-not-balanced info:nothing-to-do");
+	expect(GOAL_REBALANCE, "--exclude-topic v", "info:nothing-to-do");
 	strset_fill(&selection, (const char *[]){ "t", "u", "v" }, 3);
 	make(GOAL_REBALANCE, "");
 	assert_int_equal(ends_with("t", 1, 1), 2);
@@ -775,7 +776,7 @@ static void a_topic_is_even_by_bytes_unless_its_partitions_are_alike(void **stat
 	given("--", "1 1 1 2", 100);
 	select_topic("t");
 	set_sizes((int64_t[]){ 100, 100, 100, 300 }, 4);
-	expect(GOAL_REBALANCE, "", "warning:leaders-not-balanced info:nothing-to-do");
+	expect(GOAL_REBALANCE, "", "info:leaders-not-balanced info:nothing-to-do");
 	clean_up(state);
 	given("--", "1 1 2", 100);
 	fixture_plan_topic(fp, "u", "2", 100);
@@ -950,14 +951,104 @@ static void a_goal_moves_only_the_selected_replicas(void **state)
 	fixture_plan_broker(fp, 1)->n_dirs = 2;
 	select_replica(2, 1);
 	select_replica(0, 1);
-	expect(GOAL_DRAIN, "1 --to 3", "t0=3,2 t2=3,2 info:not-selected");
+	expect(GOAL_DRAIN, "1 --to 3", "t0=3,2 t2=2,3 info:not-selected");
 	expect(GOAL_FREE, "1:/d1=all", "t0=1/d2,2 t2=1/d2,2");
 	assert_string_equal(plan->goal.text, "free 1:/d1=all --selected 2 replicas");
 	expect(GOAL_DRAIN_DIR, "1:/d1", "t0=1/d2,2 t2=1/d2,2");
-	expect(GOAL_TO, "4", "t0=4,2 t2=4,2");
+	expect(GOAL_TO, "4", "t0=2,4 t2=4,2");
 	n_replicas = 0;
 	select_replica(1, BROKER_NONE);
 	expect(GOAL_TO, "2,4", "t1=4,2");
+}
+
+static void an_unreachable_balance_is_not_called_met(void **state)
+{
+	given("--", "1 2 2", 1000);
+	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
+	assert_null(strstr(plan->findings->text, "already met"));
+	partition(0)->bytes = 2000;
+	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
+	assert_non_null(strstr(plan->findings->text, "already met"));
+}
+
+static void a_balance_copies_nothing_that_would_stop_its_clients(void **state)
+{
+	given("---", "1 1 1 2 2 2", 10);
+	fixture_plan_topic(fp, "u", "1,2 2,1 1,2", 10);
+	for (int32_t id = 1; id <= 3; id++)
+		fixture_plan_broker(fp, id)->min_isr = 2;
+	make(GOAL_ADD, "3");
+	assert_int_equal(ends_with("t", 3, 1), 0);
+	assert_int_equal(ends_with("u", 3, 2), 3);
+	assert_non_null(strstr(plan->findings->text, "6 partitions with fewer replicas than"));
+	for (int32_t id = 1; id <= 3; id++)
+		fixture_plan_broker(fp, id)->version = "3.6";
+	make(GOAL_ADD, "3");
+	assert_int_equal(plan->n_findings, 0);
+}
+
+static void the_small_copies_of_a_topic_take_turns_in_the_log_dirs(void **state)
+{
+	int n_in_first = 0;
+
+	given("--", "1 1 1 1 1 1 1 1", 10);
+	fixture_plan_dirs(fp, 2, 0);
+	fixture_plan_topic(fp, "u", "2/d2 2/d2 2/d2 2/d2 2/d2 2/d2 2/d2 2/d2", 100000);
+	make(GOAL_DRAIN, "1");
+	for (size_t i = 0; i < plan->n; i++)
+		n_in_first += str_same(plan_dir(&plan->v[i], 0), "/d1");
+	assert_int_equal(plan->n, 8);
+	assert_int_equal(n_in_first, 4);
+}
+
+static void a_replica_that_stays_leads_after_a_drain_if_it_is_in_sync(void **state)
+{
+	given("---", "1,2", 10);
+	expect(GOAL_DRAIN, "1", "t0=2,3");
+	expect(GOAL_REPLACE, "1=3", "t0=3,2");
+	partition(0)->out_of_sync = 1 << 1;
+	expect(GOAL_DRAIN, "1", "t0=3,2");
+}
+
+static void new_leaders_even_out_the_bytes_that_they_lead(void **state)
+{
+	given("--", "1,2 1,2", 1000);
+	fixture_plan_topic(fp, "u", "2,1 2,1", 1);
+	make(GOAL_SPREAD_LEADERS, "");
+	assert_int_equal(ends_with("t", 1, 1), 1);
+	assert_int_equal(ends_with("u", 1, 1), 1);
+}
+
+/* Why the drain of broker 1 gives the first partition of topic t to this broker. */
+static enum plan_reason reason_for(int32_t broker)
+{
+	struct plan_marks reasons = { 0 };
+	struct goal goal;
+
+	plan_free(&plan);
+	plan = plan_new();
+	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", plan->ar, NULL));
+	goal_plan_around(
+		plan, &goal, &(struct plan_facts){ .cl = fixture_plan_apply(fp) }, NULL, &reasons);
+	enum plan_reason reason = plan_marks_reason(&reasons, "t", 0, broker);
+
+	mem_free(&reasons.v);
+	return reason;
+}
+
+static void a_copy_has_the_reason_that_chose_its_broker(void **state)
+{
+	given("----", "4,1", 1000);
+	fixture_plan_topic(fp, "u", "2", 9000);
+	fixture_plan_topic(fp, "v", "3", 5000);
+	assert_int_equal(reason_for(3), REASON_EVEN_BYTES);
+	partition(0)->bytes = 1;
+	fixture_plan_topic(fp, "v", "3 3 3 3", 1000);
+	assert_int_equal(reason_for(2), REASON_EVEN_COUNTS);
+	fixture_plan_topic(fp, "t", "4,1 4,2 4,2 4,2 4,2 4,2 4,3 4,3", 1000);
+	fixture_plan_topic(fp, "u", "3", 1100);
+	fixture_plan_topic(fp, "v", "3 3", 1000);
+	assert_int_equal(reason_for(3), REASON_EVEN_TOPIC);
 }
 
 static void a_second_goal_starts_where_the_first_ends(void **state)
@@ -1008,7 +1099,7 @@ UNIT_MAIN()
 		TEST(racks_are_fixed_only_where_another_rack_has_room),
 		TEST(leaders_pass_along_a_chain_but_not_to_a_lagging_replica),
 		TEST(a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions),
-		TEST(a_band_that_is_out_of_reach_is_reported),
+		TEST(a_balance_comes_as_near_as_it_can),
 		TEST(dir_moves_on_two_brokers_share_an_entry),
 		TEST(no_replicas_swap_for_a_negligible_gain),
 		TEST(a_replica_changes_its_broker_only_for_a_real_gain),
@@ -1044,6 +1135,12 @@ UNIT_MAIN()
 		TEST(space_is_freed_with_the_fewest_bytes),
 		TEST(space_is_freed_into_other_dirs_and_then_onto_other_brokers),
 		TEST(a_goal_moves_only_the_selected_replicas),
+		TEST(an_unreachable_balance_is_not_called_met),
+		TEST(a_balance_copies_nothing_that_would_stop_its_clients),
+		TEST(the_small_copies_of_a_topic_take_turns_in_the_log_dirs),
+		TEST(a_replica_that_stays_leads_after_a_drain_if_it_is_in_sync),
+		TEST(new_leaders_even_out_the_bytes_that_they_lead),
+		TEST(a_copy_has_the_reason_that_chose_its_broker),
 		TEST(a_second_goal_starts_where_the_first_ends),
 	};
 

@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Places and balances replicas: which searches run, what each may copy, and which results stay. */
+#include "aims.h"
+#include "base/minmax.h"
+#include "optimise.h"
+
+/* If the band is out of reach, copies must bring the bytes nearer by this part of a share. */
+static const double LEAST_GAIN = 0.005;
+/* What a balance may copy of all data for another measure than the bytes. */
+static const double REPAIR_PRICE = 0.005;
+/* Logs grow during the run, so the bytes avoid this part of the tolerance if that is cheap. */
+static const double MARGIN = 0.1;
+
+/* ---- reasons ---- */
+
+/* The best other place for a piece that is NOWHERE: its home, or else the next best node. */
+static struct spot rival_of(struct score *sc, const struct piece *piece, int own)
+{
+	struct cost least = { .rules = INT64_MAX };
+	struct spot rival = NO_SPOT;
+
+	if (piece->home != NOWHERE)
+		return (struct spot){ .node = piece->home, .disk = piece->re->old_disk };
+	for (int node = 0; node < sc->pm->n_nodes; node++) {
+		struct spot spot = score_find_spot(sc, piece, node);
+
+		if (node == own || spot.node == NOWHERE)
+			continue;
+		struct cost cost = score_cost(sc, piece, spot);
+
+		if (cost_is_less(cost, least)) {
+			least = cost;
+			rival = spot;
+		}
+	}
+	return rival;
+}
+
+static void note_reasons(struct score *sc)
+{
+	if (!sc->pm->wants_reasons)
+		return;
+	for (struct piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++) {
+		struct spot own = piece->at;
+
+		if (!replica_is_copy(piece->re))
+			continue;
+		score_put(sc, piece, NO_SPOT);
+		piece->re->reason =
+			(uint8_t)score_reason(sc, piece, own, rival_of(sc, piece, own.node));
+		score_put(sc, piece, own);
+	}
+}
+
+/* ---- goals that must copy ---- */
+
+static void release_all_but(struct score *sc, enum measure measure)
+{
+	for (struct row *row = sc->rows; row; row = row->next)
+		if (row->measure != measure)
+			row_release(row);
+}
+
+void place_replicas(struct placement *pm)
+{
+	struct score sc;
+
+	aims_init_score(&sc, pm, false);
+	if (pm->evens_each_topic)
+		release_all_but(&sc, MEASURE_TOPIC);
+	search_lower_score(&sc);
+	note_reasons(&sc);
+	score_fini(&sc);
+}
+
+/* ---- balances ---- */
+
+static void keep_or_undo(struct score *sc, bool is_worth_it)
+{
+	if (is_worth_it)
+		note_reasons(sc);
+	else
+		score_undo(sc);
+}
+
+/* The least that could bring the row into its bands, if replicas could be cut into pieces. */
+static double least_change(const struct score *sc, const struct row *row)
+{
+	double margin = measure_margin(row->measure, sc->pm->tolerance);
+	double surplus = 0;
+	double lack = 0;
+
+	for (const struct tally *tally = row->v; tally < row->v + row->n; tally++) {
+		if (tally->per_ideal == 0)
+			continue;
+		surplus += MAX((double)tally->value - tally->ideal * (1 + margin), 0);
+		lack += MAX(tally->ideal * (1 - margin) - (double)tally->value, 0);
+	}
+	return MAX(surplus, lack);
+}
+
+/* Adds the row for MEASURE_COPIED or MEASURE_MOVES. `of` has the same unit. */
+static void limit_price(struct score *sc, enum measure price, const struct row *of, double needed)
+{
+	struct row *row = score_add_row(sc, price, 1, of->unit);
+
+	for (const struct piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++)
+		if (piece->at.node != piece->home)
+			row->v->value += price == MEASURE_COPIED ? piece->part->weight : 1;
+	row->v->band = measure_band(price, needed, sc->pm->tolerance);
+	row->step = of->step;
+	sc->of[price] = row;
+}
+
+/* Aims at all measures at once. True if the bytes get even at the least price. */
+static bool even_out_all(struct placement *pm)
+{
+	struct score sc;
+
+	aims_init_score(&sc, pm, true);
+	struct row *bytes = sc.of[MEASURE_BYTES];
+	struct row *replicas = sc.of[MEASURE_REPLICAS];
+	bool is_even = score_distance(&sc, MEASURE_BYTES) == 0;
+
+	if (!is_even) {
+		double margin = MARGIN * measure_margin(MEASURE_BYTES, pm->tolerance);
+
+		limit_price(&sc, MEASURE_COPIED, bytes, least_change(&sc, bytes));
+		if (replicas) {
+			limit_price(&sc, MEASURE_MOVES, replicas, least_change(&sc, replicas));
+			bytes->margin = (int64_t)(row_mean_ideal(bytes) * margin);
+		}
+		search_lower_score(&sc);
+		is_even = score_distance(&sc, MEASURE_BYTES) == 0 &&
+			score_distance(&sc, MEASURE_COPIED) == 0;
+		keep_or_undo(&sc, is_even);
+	}
+	score_fini(&sc);
+	return is_even;
+}
+
+/*
+ * Aims only at the bytes, and makes no selected topic less even. Returns whether it has copied.
+ * With a budget each gain counts, because the operator wants to get as near as the budget allows.
+ */
+static bool even_out_bytes(struct placement *pm)
+{
+	struct score sc;
+
+	aims_init_score(&sc, pm, true);
+	for (struct row *row = sc.rows; row; row = row->next)
+		if (row->measure == MEASURE_TOPIC && pm->evens_each_topic)
+			row_hold(row);
+		else if (row->measure != MEASURE_BYTES)
+			row_release(row);
+	const struct row *bytes = sc.of[MEASURE_BYTES];
+	double least_gain = pm->has_budget ? 0 : LEAST_GAIN * row_mean_ideal(bytes) * bytes->unit;
+	double before = score_distance(&sc, MEASURE_BYTES);
+	bool has_gained = false;
+
+	if (before > 0) {
+		search_lower_score(&sc);
+		double after = score_distance(&sc, MEASURE_BYTES);
+
+		has_gained = after == 0 || before - after > least_gain;
+		keep_or_undo(&sc, has_gained);
+	}
+	score_fini(&sc);
+	return has_gained;
+}
+
+/* Aims at the other measures, but keeps the bytes as even as they are, at about their price. */
+static void even_out_the_rest(struct placement *pm)
+{
+	struct score sc;
+	double copied = 0;
+
+	aims_init_score(&sc, pm, true);
+	for (const struct piece *piece = sc.pieces; piece < sc.pieces + sc.n_pieces; piece++)
+		if (piece->at.node != piece->home)
+			copied += (double)piece->part->weight;
+	limit_price(&sc, MEASURE_COPIED, sc.of[MEASURE_BYTES], copied);
+	score_insist(&sc, sc.of[MEASURE_BYTES]);
+	score_insist(&sc, sc.of[MEASURE_COPIED]);
+	search_lower_score(&sc);
+	note_reasons(&sc);
+	score_fini(&sc);
+}
+
+/*
+ * Brings one more measure inside its limit, if the allowance is enough and no other measure gets
+ * worse. Returns the rest of the allowance. This also follows a search for the bytes, or else
+ * planning again after the run would find more to do.
+ */
+static int64_t repair(struct placement *pm, enum measure measure, int64_t allowance)
+{
+	int64_t withheld = MAX(pm->budget - allowance, 0);
+	struct score sc;
+
+	aims_init_score(&sc, pm, true);
+	pm->budget -= withheld;
+	if (score_distance(&sc, measure) > 0) {
+		for (struct row *row = sc.rows; row; row = row->next)
+			if (row->measure != measure)
+				row_hold(row);
+		search_lower_score(&sc);
+		keep_or_undo(&sc, score_count_uneven(&sc) == 0);
+	}
+	allowance = pm->budget;
+	pm->budget += withheld;
+	score_fini(&sc);
+	return allowance;
+}
+
+static struct uneven_topics even_out_topics(struct placement *pm)
+{
+	struct score sc;
+
+	aims_init_score(&sc, pm, true);
+	release_all_but(&sc, MEASURE_TOPIC);
+	double before = score_distance(&sc, MEASURE_TOPIC);
+
+	if (before > 0) {
+		search_lower_score(&sc);
+		keep_or_undo(&sc, score_distance(&sc, MEASURE_TOPIC) < before);
+	}
+	struct uneven_topics uneven = score_uneven_topics(&sc);
+
+	score_fini(&sc);
+	return uneven;
+}
+
+struct uneven_topics balance_replicas(struct placement *pm)
+{
+	struct uneven_topics uneven = { 0 };
+	double all_bytes = 0;
+
+	if (pm->evens_each_topic) {
+		uneven = even_out_topics(pm);
+		even_out_bytes(pm);
+		return uneven;
+	}
+	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
+		all_bytes += (double)part->bytes * part->n;
+	int64_t allowance = (int64_t)(all_bytes * REPAIR_PRICE);
+
+	/* Large replicas and full disks can raise the true price, or put the band out of reach. */
+	if (!even_out_all(pm) && even_out_bytes(pm))
+		even_out_the_rest(pm);
+	allowance = repair(pm, MEASURE_REPLICAS, allowance);
+	repair(pm, MEASURE_TOPIC, allowance);
+	return uneven;
+}
+
+void shed_weight(struct placement *pm, int64_t weight)
+{
+	struct score sc;
+
+	score_init(&sc, pm, ROLE_REPLICA, true);
+	struct row *row = score_add_row(&sc, MEASURE_BYTES, pm->n_nodes, 1);
+
+	sc.of[MEASURE_BYTES] = row;
+	row->v[0].value = pm->nodes[0].load;
+	row->v[1].band.low = weight;
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		double size = (double)part->weight;
+
+		if (part->weight == 0)
+			continue;
+		score_add_piece(&sc,
+			(struct piece){ .part = part,
+				.re = part->replicas,
+				.at = replica_spot(part->replicas),
+				.price = size,
+				.size = size });
+		/* At full pressure, the last missing byte is worth any one replica. */
+		row->step = MAX(row->step, 2 * size / sc.slopes[MEASURE_BYTES]);
+	}
+	search_lower_score(&sc);
+	score_fini(&sc);
+}
