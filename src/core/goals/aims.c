@@ -27,7 +27,7 @@ enum amount { BY_WEIGHT, BY_COUNT, BY_COUNT_IF_EMPTY, BY_COUNT_IF_LARGE };
 
 /* The rows for a topic's partitions with and without data; NULL: none. */
 struct topic_rows {
-	struct row *filled, *empty;
+	struct score_row *filled, *empty;
 };
 
 static int64_t amount_of(const struct part *part, enum amount by)
@@ -90,7 +90,7 @@ static void add_to_shares(struct shares *sh, struct parts parts, enum amount by,
 	}
 }
 
-static void aim_at_ideals(struct aims *am, struct row *row, enum measure limit)
+static void aim_at_ideals(struct aims *am, struct score_row *row, enum measure limit)
 {
 	for (int i = 0; i < row->n; i++)
 		if (am->nodes[i].takes_part)
@@ -99,12 +99,12 @@ static void aim_at_ideals(struct aims *am, struct row *row, enum measure limit)
 }
 
 /* Adds a row for the replicas of these partitions, with the bands of the measure `limit`. */
-static struct row *add_row(struct aims *am, enum measure measure, struct parts parts,
+static struct score_row *add_row(struct aims *am, enum measure measure, struct parts parts,
 	enum amount by, enum measure limit)
 {
 	const struct placement *pm = am->pm;
 	double unit = by == BY_WEIGHT ? am->per_weight : 1;
-	struct row *row = score_add_row(am->sc, measure, pm->n_nodes, unit);
+	struct score_row *row = score_add_row(am->sc, measure, pm->n_nodes, unit);
 
 	row->sums_weights = by == BY_WEIGHT;
 	for (const struct part *part = parts.first; part < parts.end; part++)
@@ -123,9 +123,9 @@ static struct row *add_row(struct aims *am, enum measure measure, struct parts p
 }
 
 /* A copy that takes a leader's place may have to lead, so its node should need leaders. */
-static struct row *add_leader_row(struct aims *am, enum measure measure, struct parts parts)
+static struct score_row *add_leader_row(struct aims *am, enum measure measure, struct parts parts)
 {
-	struct row *row = score_add_row(am->sc, measure, am->pm->n_nodes, 0.5);
+	struct score_row *row = score_add_row(am->sc, measure, am->pm->n_nodes, 0.5);
 	int64_t total = 0;
 
 	for (const struct part *part = parts.first; part < parts.end; part++) {
@@ -144,7 +144,7 @@ static struct row *add_leader_row(struct aims *am, enum measure measure, struct 
 
 static void aim_at_bytes(struct aims *am)
 {
-	struct row *row =
+	struct score_row *row =
 		add_row(am, MEASURE_BYTES, placement_parts(am->pm), BY_WEIGHT, MEASURE_BYTES);
 
 	row->step = row_mean_ideal(row) * STEP_PER_SHARE;
@@ -180,7 +180,7 @@ static void aim_at_totals(struct aims *am)
 /* ---- the log dirs of brokers ---- */
 
 /* Gives each disk its part of the node's share. */
-static void divide_among_disks(const struct node *node, double share, struct row *row)
+static void divide_among_disks(const struct node *node, double share, struct score_row *row)
 {
 	struct share_node *dirs = mem_array((size_t)node->n_disks, sizeof(*dirs));
 	double sum = 0;
@@ -213,7 +213,7 @@ static double worst_dir_before(struct aims *am)
 	add_to_shares(sh, placement_parts(pm), BY_WEIGHT, true);
 	shares_divide(sh, am->ideals);
 	for (int i = 0; i < pm->n_nodes; i++) {
-		const struct row *row = am->sc->dirs[i];
+		const struct score_row *row = am->sc->dirs[i];
 
 		for (int d = 0; row && d < row->n; d++) {
 			double part = row->v[d].ideal / am->sc->of[MEASURE_BYTES]->v[i].ideal;
@@ -248,7 +248,7 @@ static void aim_at_dirs(struct aims *am)
 
 	for (int i = 0; i < pm->n_nodes; i++)
 		for (int d = 0; sc->dirs[i] && d < sc->dirs[i]->n; d++) {
-			struct tally *tally = &sc->dirs[i]->v[d];
+			struct score_tally *tally = &sc->dirs[i]->v[d];
 			int64_t limit = measure_limit_after(
 				MEASURE_DIR_BYTES, tally->ideal, pm->tolerance, worst);
 
@@ -314,9 +314,9 @@ static bool has_empty_partition(struct parts topic)
 	return false;
 }
 
-static struct row *add_selected_row(struct aims *am, struct parts topic, enum amount by)
+static struct score_row *add_selected_row(struct aims *am, struct parts topic, enum amount by)
 {
-	struct row *row = add_row(am, MEASURE_TOPIC, topic, by, MEASURE_BYTES);
+	struct score_row *row = add_row(am, MEASURE_TOPIC, topic, by, MEASURE_BYTES);
 
 	row->urgency = SELECTED_URGENCY;
 	if (by != BY_WEIGHT)
@@ -348,7 +348,7 @@ static struct topic_rows aim_at_selected_topic(struct aims *am, struct parts top
  * the topic's leaders, and gets more if the other brokers can't lead the rest within their limit.
  */
 static void keep_replicas_to_lead(
-	struct aims *am, struct row *row, int64_t n_parts, enum measure limit)
+	struct aims *am, struct score_row *row, int64_t n_parts, enum measure limit)
 {
 	int64_t n_unled = n_parts;
 	double all_lacks = 0;
@@ -361,7 +361,7 @@ static void keep_replicas_to_lead(
 		all_lacks += MAX(am->ideals[i] - (double)row->v[i].value, 0);
 	}
 	for (int i = 0; i < row->n; i++) {
-		struct tally *tally = &row->v[i];
+		struct score_tally *tally = &row->v[i];
 		double wanted = (double)tally->value;
 		double lack = am->ideals[i] - wanted;
 		double enough = MIN(am->ideals[i], tally->ideal);
@@ -386,7 +386,7 @@ static struct topic_rows aim_at_topic(struct aims *am, struct parts topic)
 		return aim_at_selected_topic(am, topic);
 	if (!is_large && !coordinates)
 		return (struct topic_rows){ 0 };
-	struct row *row = add_row(am, MEASURE_TOPIC, topic, BY_COUNT, MEASURE_TOPIC);
+	struct score_row *row = add_row(am, MEASURE_TOPIC, topic, BY_COUNT, MEASURE_TOPIC);
 	double size = mean_size(am, topic);
 
 	row->unit = MAX(size, 1);
@@ -415,7 +415,7 @@ static void add_piece(struct aims *am, struct replica *re)
 	bool leads = replica_leads(re) && !am->pm->has_dirs_as_nodes;
 
 	score_add_piece(am->sc,
-		(struct piece){ .part = re->part,
+		(struct score_piece){ .part = re->part,
 			.re = re,
 			.at = replica_spot(re),
 			.home = am->sc->is_balance ? re->home : NOWHERE,
@@ -435,12 +435,13 @@ static void add_topic(struct aims *am, struct parts topic)
 	if (sc->n_pieces == first)
 		return;
 	struct topic_rows rows = aim_at_topic(am, topic);
-	struct row *leaders = NULL;
+	struct score_row *leaders = NULL;
 
 	if (sc->of[MEASURE_LEADERS] && measure_topic_coordinates(topic.first->tp->name) &&
 		!am->pm->evens_each_topic)
 		leaders = add_leader_row(am, MEASURE_COORDINATORS, topic);
-	for (struct piece *piece = sc->pieces + first; piece < sc->pieces + sc->n_pieces; piece++) {
+	for (struct score_piece *piece = sc->pieces + first; piece < sc->pieces + sc->n_pieces;
+		piece++) {
 		piece->topic = piece->part->bytes > 0 ? rows.filled : rows.empty;
 		if (leaders && replica_leads(piece->re))
 			piece->topic = leaders;

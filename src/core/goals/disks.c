@@ -5,14 +5,14 @@
 #include "optimise.h"
 
 /* The last small copy that a node got. */
-struct turn {
+struct disk_turn {
 	const struct topic *tp;
 	int disk;
 };
 
 /* The small copies of one topic take turns, because they may all grow. */
 static int next_disk(
-	const struct placement *pm, const struct part *part, int node, struct turn last)
+	const struct placement *pm, const struct part *part, int node, struct disk_turn last)
 {
 	int n_disks = pm->nodes[node].n_disks;
 
@@ -38,7 +38,7 @@ static int in_plan_order(const void *a, const void *b)
 /* False if a copy doesn't fit. */
 static bool place_again(struct placement *pm, struct replicas copies, const struct spot *spots)
 {
-	struct turn *turns = placement_array(pm, pm->n_nodes, struct turn);
+	struct disk_turn *turns = placement_array(pm, pm->n_nodes, struct disk_turn);
 
 	for (size_t i = 0; i < copies.n; i++) {
 		const struct part *part = copies.v[i]->part;
@@ -49,7 +49,7 @@ static bool place_again(struct placement *pm, struct replicas copies, const stru
 			return false;
 		placement_put(pm, copies.v[i], to);
 		if (placement_is_small(pm, part))
-			turns[to.node] = (struct turn){ .tp = part->tp, .disk = to.disk };
+			turns[to.node] = (struct disk_turn){ .tp = part->tp, .disk = to.disk };
 	}
 	return true;
 }

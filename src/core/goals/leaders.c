@@ -72,11 +72,11 @@ static double size_of(const struct leading *ld, const struct part *part)
 /* ---- the rows of the leaders ---- */
 
 /* Adds a row for the leaders of these partitions, with the bands of the measure `limit`. */
-static struct row *add_row(
+static struct score_row *add_row(
 	struct leading *ld, enum measure measure, struct parts parts, enum measure limit)
 {
 	const struct placement *pm = ld->pm;
-	struct row *row = score_add_row(&ld->sc, measure, pm->n_nodes, 1);
+	struct score_row *row = score_add_row(&ld->sc, measure, pm->n_nodes, 1);
 	int64_t total = 0;
 
 	for (const struct part *part = parts.first; part < parts.end; part++) {
@@ -96,7 +96,7 @@ static struct row *add_row(
 }
 
 /* Only the brokers that have the topic count for its mean. */
-static struct row *aim_at_selected_topic(struct leading *ld, struct parts topic)
+static struct score_row *aim_at_selected_topic(struct leading *ld, struct parts topic)
 {
 	const struct placement *pm = ld->pm;
 
@@ -106,14 +106,14 @@ static struct row *aim_at_selected_topic(struct leading *ld, struct parts topic)
 		for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
 			if (re->node != NOWHERE)
 				ld->nodes[re->node].takes_part = pm->nodes[re->node].is_up;
-	struct row *row = add_row(ld, MEASURE_TOPIC_LEADERS, topic, MEASURE_LEADERS);
+	struct score_row *row = add_row(ld, MEASURE_TOPIC_LEADERS, topic, MEASURE_LEADERS);
 
 	row->topic = topic.first->tp;
 	row->urgency = SELECTED_URGENCY;
 	return row;
 }
 
-static struct row *aim_at_topic(struct leading *ld, struct parts topic)
+static struct score_row *aim_at_topic(struct leading *ld, struct parts topic)
 {
 	bool coordinates = measure_topic_coordinates(topic.first->tp->name);
 	enum measure measure = coordinates ? MEASURE_COORDINATORS : MEASURE_TOPIC_LEADERS;
@@ -123,7 +123,7 @@ static struct row *aim_at_topic(struct leading *ld, struct parts topic)
 		return topic.end - topic.first > 1 ? aim_at_selected_topic(ld, topic) : NULL;
 	if (!coordinates && !topic.first->is_of_large_topic)
 		return NULL;
-	struct row *row = add_row(ld, measure, topic, measure);
+	struct score_row *row = add_row(ld, measure, topic, measure);
 
 	for (const struct part *part = topic.first; part < topic.end; part++)
 		size += size_of(ld, part);
@@ -135,7 +135,7 @@ static struct row *aim_at_topic(struct leading *ld, struct parts topic)
 static void aim_at_senders(struct leading *ld)
 {
 	const struct placement *pm = ld->pm;
-	struct row *row = score_add_row(&ld->sc, MEASURE_SENT, pm->n_nodes, ld->per_byte);
+	struct score_row *row = score_add_row(&ld->sc, MEASURE_SENT, pm->n_nodes, ld->per_byte);
 	int64_t *received = arena_alloc(ld->sc.ar, (size_t)pm->n_nodes * sizeof(*received));
 	int64_t most = 0;
 
@@ -174,7 +174,7 @@ static void add_piece(struct leading *ld, struct part *part, int place, double p
 	if (!placement_changes(part))
 		price += ENTRY_PRICE;
 	score_add_piece(&ld->sc,
-		(struct piece){ .part = part,
+		(struct score_piece){ .part = part,
 			.at = { .node = node, .disk = NOWHERE },
 			.home = node,
 			.price = price,
@@ -205,7 +205,7 @@ static void add_topic(struct leading *ld, struct parts topic)
 		if (may_change && takes_part(ld->pm, part))
 			add_piece(ld, part, 0, price_of_new_leader(ld, part));
 	}
-	struct row *row = is_open ? aim_at_topic(ld, topic) : NULL;
+	struct score_row *row = is_open ? aim_at_topic(ld, topic) : NULL;
 
 	for (size_t i = n_before; i < sc->n_pieces; i++)
 		sc->pieces[i].topic = row;
@@ -213,8 +213,8 @@ static void add_topic(struct leading *ld, struct parts topic)
 
 static void reorder(struct leading *ld, int place)
 {
-	for (const struct piece *piece = ld->sc.pieces; piece < ld->sc.pieces + ld->sc.n_pieces;
-		piece++) {
+	for (const struct score_piece *piece = ld->sc.pieces;
+		piece < ld->sc.pieces + ld->sc.n_pieces; piece++) {
 		struct part *part = piece->part;
 		int from = place;
 
@@ -264,7 +264,7 @@ static void search_order(struct leading *ld, int place)
 
 static void aim_at_led_bytes(struct leading *ld)
 {
-	struct row *row = add_row(ld, MEASURE_LED, placement_parts(ld->pm), MEASURE_LED);
+	struct score_row *row = add_row(ld, MEASURE_LED, placement_parts(ld->pm), MEASURE_LED);
 
 	row->unit = ld->per_byte;
 	row->margin = (int64_t)(row_mean_ideal(row) * LED_MARGIN);
@@ -300,7 +300,7 @@ static void aim_at_failover(struct leading *ld)
 {
 	const struct placement *pm = ld->pm;
 	int n = pm->n_nodes;
-	struct row *row = score_add_row(&ld->sc, MEASURE_FAILOVER, n * n, 1);
+	struct score_row *row = score_add_row(&ld->sc, MEASURE_FAILOVER, n * n, 1);
 	int64_t total = 0;
 	int n_up = 0;
 

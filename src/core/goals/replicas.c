@@ -14,7 +14,7 @@ static const double MARGIN = 0.1;
 /* ---- reasons ---- */
 
 /* The best other place for a piece that is NOWHERE: its home, or else the next best node. */
-static struct spot rival_of(struct score *sc, const struct piece *piece, int own)
+static struct spot rival_of(struct score *sc, const struct score_piece *piece, int own)
 {
 	struct cost least = { .rules = INT64_MAX };
 	struct spot rival = NO_SPOT;
@@ -40,7 +40,7 @@ static void note_reasons(struct score *sc)
 {
 	if (!sc->pm->wants_reasons)
 		return;
-	for (struct piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++) {
+	for (struct score_piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++) {
 		struct spot own = piece->at;
 
 		if (!replica_is_copy(piece->re))
@@ -56,7 +56,7 @@ static void note_reasons(struct score *sc)
 
 static void release_all_but(struct score *sc, enum measure measure)
 {
-	for (struct row *row = sc->rows; row; row = row->next)
+	for (struct score_row *row = sc->rows; row; row = row->next)
 		if (row->measure != measure)
 			row_release(row);
 }
@@ -84,13 +84,13 @@ static void keep_or_undo(struct score *sc, bool is_worth_it)
 }
 
 /* The least that could bring the row into its bands, if replicas could be cut into pieces. */
-static double least_change(const struct score *sc, const struct row *row)
+static double least_change(const struct score *sc, const struct score_row *row)
 {
 	double margin = measure_margin(row->measure, sc->pm->tolerance);
 	double surplus = 0;
 	double lack = 0;
 
-	for (const struct tally *tally = row->v; tally < row->v + row->n; tally++) {
+	for (const struct score_tally *tally = row->v; tally < row->v + row->n; tally++) {
 		if (tally->per_ideal == 0)
 			continue;
 		surplus += MAX((double)tally->value - tally->ideal * (1 + margin), 0);
@@ -100,11 +100,13 @@ static double least_change(const struct score *sc, const struct row *row)
 }
 
 /* Adds the row for MEASURE_COPIED or MEASURE_MOVES. `of` has the same unit. */
-static void limit_price(struct score *sc, enum measure price, const struct row *of, double needed)
+static void limit_price(
+	struct score *sc, enum measure price, const struct score_row *of, double needed)
 {
-	struct row *row = score_add_row(sc, price, 1, of->unit);
+	struct score_row *row = score_add_row(sc, price, 1, of->unit);
 
-	for (const struct piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++)
+	for (const struct score_piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces;
+		piece++)
 		if (piece->at.node != piece->home)
 			row->v->value += price == MEASURE_COPIED ? piece->part->weight : 1;
 	row->v->band = measure_band(price, needed, sc->pm->tolerance);
@@ -118,8 +120,8 @@ static bool even_out_all(struct placement *pm)
 	struct score sc;
 
 	aims_init_score(&sc, pm, true);
-	struct row *bytes = sc.of[MEASURE_BYTES];
-	struct row *replicas = sc.of[MEASURE_REPLICAS];
+	struct score_row *bytes = sc.of[MEASURE_BYTES];
+	struct score_row *replicas = sc.of[MEASURE_REPLICAS];
 	bool is_even = score_distance(&sc, MEASURE_BYTES) == 0;
 
 	if (!is_even) {
@@ -148,12 +150,12 @@ static bool even_out_bytes(struct placement *pm)
 	struct score sc;
 
 	aims_init_score(&sc, pm, true);
-	for (struct row *row = sc.rows; row; row = row->next)
+	for (struct score_row *row = sc.rows; row; row = row->next)
 		if (row->measure == MEASURE_TOPIC && pm->evens_each_topic)
 			row_hold(row);
 		else if (row->measure != MEASURE_BYTES)
 			row_release(row);
-	const struct row *bytes = sc.of[MEASURE_BYTES];
+	const struct score_row *bytes = sc.of[MEASURE_BYTES];
 	double least_gain = pm->has_budget ? 0 : LEAST_GAIN * row_mean_ideal(bytes) * bytes->unit;
 	double before = score_distance(&sc, MEASURE_BYTES);
 	bool has_gained = false;
@@ -176,7 +178,7 @@ static void even_out_the_rest(struct placement *pm)
 	double copied = 0;
 
 	aims_init_score(&sc, pm, true);
-	for (const struct piece *piece = sc.pieces; piece < sc.pieces + sc.n_pieces; piece++)
+	for (const struct score_piece *piece = sc.pieces; piece < sc.pieces + sc.n_pieces; piece++)
 		if (piece->at.node != piece->home)
 			copied += (double)piece->part->weight;
 	limit_price(&sc, MEASURE_COPIED, sc.of[MEASURE_BYTES], copied);
@@ -200,7 +202,7 @@ static int64_t repair(struct placement *pm, enum measure measure, int64_t allowa
 	aims_init_score(&sc, pm, true);
 	pm->budget -= withheld;
 	if (score_distance(&sc, measure) > 0) {
-		for (struct row *row = sc.rows; row; row = row->next)
+		for (struct score_row *row = sc.rows; row; row = row->next)
 			if (row->measure != measure)
 				row_hold(row);
 		search_lower_score(&sc);
@@ -257,7 +259,7 @@ void shed_weight(struct placement *pm, int64_t weight)
 	struct score sc;
 
 	score_init(&sc, pm, ROLE_REPLICA, true);
-	struct row *row = score_add_row(&sc, MEASURE_BYTES, pm->n_nodes, 1);
+	struct score_row *row = score_add_row(&sc, MEASURE_BYTES, pm->n_nodes, 1);
 
 	sc.of[MEASURE_BYTES] = row;
 	row->v[0].value = pm->nodes[0].load;
@@ -268,7 +270,7 @@ void shed_weight(struct placement *pm, int64_t weight)
 		if (part->weight == 0)
 			continue;
 		score_add_piece(&sc,
-			(struct piece){ .part = part,
+			(struct score_piece){ .part = part,
 				.re = part->replicas,
 				.at = replica_spot(part->replicas),
 				.price = size,

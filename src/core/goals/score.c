@@ -47,14 +47,14 @@ static const struct {
 };
 
 /* What a piece adds to one tally. */
-struct load {
-	const struct row *row;
-	struct tally *tally;
+struct tally_load {
+	const struct score_row *row;
+	struct score_tally *tally;
 	int64_t amount;
 };
 
 struct loads {
-	struct load v[LOADS_MAX];
+	struct tally_load v[LOADS_MAX];
 	int n;
 };
 
@@ -67,7 +67,7 @@ void score_init(struct score *sc, struct placement *pm, enum role role, bool is_
 	score_press(sc, 1);
 }
 
-void score_add_piece(struct score *sc, struct piece piece)
+void score_add_piece(struct score *sc, struct score_piece piece)
 {
 	piece.start = piece.at;
 	*array_push(sc->pieces, sc->n_pieces, sc->cap_pieces) = piece;
@@ -81,11 +81,11 @@ void score_fini(struct score *sc)
 
 /* ---- rows ---- */
 
-struct row *score_add_row(struct score *sc, enum measure measure, int n, double unit)
+struct score_row *score_add_row(struct score *sc, enum measure measure, int n, double unit)
 {
-	struct row *row = arena_alloc(sc->ar, sizeof(*row));
+	struct score_row *row = arena_alloc(sc->ar, sizeof(*row));
 
-	*row = (struct row){
+	*row = (struct score_row){
 		.measure = measure, .n = n, .unit = unit, .urgency = 1, .next = sc->rows
 	};
 	row->v = arena_alloc(sc->ar, ((size_t)n + 1) * sizeof(*row->v));
@@ -94,55 +94,55 @@ struct row *score_add_row(struct score *sc, enum measure measure, int n, double 
 	return row;
 }
 
-void tally_aim(struct tally *tally, double ideal, struct band band)
+void tally_aim(struct score_tally *tally, double ideal, struct band band)
 {
 	tally->ideal = ideal;
 	tally->per_ideal = 1 / MAX(ideal, 1);
 	tally->band = band;
 }
 
-void row_release(struct row *row)
+void row_release(struct score_row *row)
 {
 	for (int i = 0; i < row->n; i++)
 		row->v[i].band = (struct band){ .low = 0, .high = INT64_MAX };
 }
 
-static void widen_to_values(struct row *row)
+static void widen_to_values(struct score_row *row)
 {
-	for (struct tally *tally = row->v; tally < row->v + row->n; tally++) {
+	for (struct score_tally *tally = row->v; tally < row->v + row->n; tally++) {
 		tally->band.low = MIN(tally->band.low, tally->value);
 		tally->band.high = MAX(tally->band.high, tally->value);
 	}
 }
 
-void row_hold(struct row *row)
+void row_hold(struct score_row *row)
 {
 	widen_to_values(row);
 	row->urgency = HELD_URGENCY;
 }
 
-void score_insist(struct score *sc, struct row *row)
+void score_insist(struct score *sc, struct score_row *row)
 {
 	widen_to_values(row);
 	sc->insisted |= 1u << row->measure;
 	score_press(sc, 1);
 }
 
-static double row_distance(const struct row *row)
+static double row_distance(const struct score_row *row)
 {
 	double distance = 0;
 
-	for (const struct tally *tally = row->v; tally < row->v + row->n; tally++)
+	for (const struct score_tally *tally = row->v; tally < row->v + row->n; tally++)
 		distance += (double)band_distance(tally->band, tally->value);
 	return distance * row->unit * row->urgency;
 }
 
-double row_mean_ideal(const struct row *row)
+double row_mean_ideal(const struct score_row *row)
 {
 	double sum = 0;
 	int n = 0;
 
-	for (const struct tally *tally = row->v; tally < row->v + row->n; tally++) {
+	for (const struct score_tally *tally = row->v; tally < row->v + row->n; tally++) {
 		sum += tally->ideal;
 		n += tally->per_ideal > 0;
 	}
@@ -153,7 +153,7 @@ double score_distance(const struct score *sc, enum measure measure)
 {
 	double distance = 0;
 
-	for (const struct row *row = sc->rows; row; row = row->next)
+	for (const struct score_row *row = sc->rows; row; row = row->next)
 		if (row->measure == measure)
 			distance += row_distance(row);
 	return distance;
@@ -163,7 +163,7 @@ int score_count_uneven(const struct score *sc)
 {
 	unsigned uneven = 0;
 
-	for (const struct row *row = sc->rows; row; row = row->next)
+	for (const struct score_row *row = sc->rows; row; row = row->next)
 		if (row_distance(row) > 0)
 			uneven |= 1u << row->measure;
 	return __builtin_popcount(uneven);
@@ -173,7 +173,7 @@ struct uneven_topics score_uneven_topics(const struct score *sc)
 {
 	struct uneven_topics uneven = { 0 };
 
-	for (const struct row *row = sc->rows; row; row = row->next)
+	for (const struct score_row *row = sc->rows; row; row = row->next)
 		if (row->topic && row_distance(row) > 0) {
 			uneven.example = row->topic;
 			uneven.n++;
@@ -193,14 +193,15 @@ void score_press(struct score *sc, double pressure)
 
 /* ---- what a piece counts for ---- */
 
-static inline void add_load(struct loads *loads, const struct row *row, int at, int64_t amount)
+static inline void add_load(
+	struct loads *loads, const struct score_row *row, int at, int64_t amount)
 {
 	if (row)
-		loads->v[loads->n++] = (struct load){ row, &row->v[at], amount };
+		loads->v[loads->n++] = (struct tally_load){ row, &row->v[at], amount };
 }
 
 static inline void add_sent(
-	struct loads *loads, const struct row *row, const struct part *part, int leader)
+	struct loads *loads, const struct score_row *row, const struct part *part, int leader)
 {
 	int sender = placement_sender(part, leader);
 	int n_copies = 0;
@@ -211,8 +212,8 @@ static inline void add_sent(
 		add_load(loads, row, sender, part->bytes * n_copies);
 }
 
-static inline void list_loads(
-	const struct score *sc, const struct piece *piece, struct spot at, struct loads *loads)
+static inline void list_loads(const struct score *sc, const struct score_piece *piece,
+	struct spot at, struct loads *loads)
 {
 	const struct part *part = piece->part;
 
@@ -250,7 +251,7 @@ static inline void list_loads(
 	}
 }
 
-void score_put(struct score *sc, struct piece *piece, struct spot to)
+void score_put(struct score *sc, struct score_piece *piece, struct spot to)
 {
 	struct loads loads;
 
@@ -273,7 +274,7 @@ void score_undo(struct score *sc)
 
 /* ---- where it may go ---- */
 
-static bool can_take_role(const struct score *sc, const struct piece *piece, int node)
+static bool can_take_role(const struct score *sc, const struct score_piece *piece, int node)
 {
 	const struct part *part = piece->part;
 
@@ -283,7 +284,7 @@ static bool can_take_role(const struct score *sc, const struct piece *piece, int
 	return false;
 }
 
-struct spot score_find_spot(struct score *sc, const struct piece *piece, int node)
+struct spot score_find_spot(struct score *sc, const struct score_piece *piece, int node)
 {
 	const struct placement *pm = sc->pm;
 	struct spot spot = { .node = node, .disk = NOWHERE };
@@ -305,8 +306,8 @@ struct spot score_find_spot(struct score *sc, const struct piece *piece, int nod
 
 /* ---- what it costs ---- */
 
-static inline double band_cost(
-	const struct score *sc, const struct row *row, const struct tally *tally, int64_t value)
+static inline double band_cost(const struct score *sc, const struct score_row *row,
+	const struct score_tally *tally, int64_t value)
 {
 	int64_t beyond = value - tally->band.high;
 
@@ -323,10 +324,10 @@ static inline double band_cost(
 	return cost;
 }
 
-static inline double load_cost(const struct score *sc, const struct load *load)
+static inline double load_cost(const struct score *sc, const struct tally_load *load)
 {
-	const struct row *row = load->row;
-	const struct tally *tally = load->tally;
+	const struct score_row *row = load->row;
+	const struct score_tally *tally = load->tally;
 	double amount = (double)load->amount;
 	double outside = band_cost(sc, row, tally, tally->value + load->amount) -
 		band_cost(sc, row, tally, tally->value);
@@ -348,7 +349,7 @@ static bool has_rules(const struct score *sc)
 }
 
 /* All that doesn't depend on other pieces. */
-static struct cost own_cost(const struct score *sc, const struct piece *piece, int node)
+static struct cost own_cost(const struct score *sc, const struct score_piece *piece, int node)
 {
 	bool is_optional = sc->pm->needs_own_rack;
 
@@ -360,7 +361,7 @@ static struct cost own_cost(const struct score *sc, const struct piece *piece, i
 	return (struct cost){ is_silent ? RULE_SILENT : 0, node == piece->home ? 0 : piece->price };
 }
 
-struct cost score_cost(const struct score *sc, const struct piece *piece, struct spot at)
+struct cost score_cost(const struct score *sc, const struct score_piece *piece, struct spot at)
 {
 	struct cost cost = own_cost(sc, piece, at.node);
 	struct loads loads;
@@ -381,7 +382,7 @@ struct cost score_total(const struct score *sc)
 	struct cost total = { 0 };
 
 	for (size_t i = 0; i < sc->n_pieces; i++) {
-		const struct piece *piece = &sc->pieces[i];
+		const struct score_piece *piece = &sc->pieces[i];
 
 		total = cost_plus(total, own_cost(sc, piece, piece->at.node));
 		if (has_rules(sc) && (i == 0 || piece[-1].part != piece->part)) {
@@ -391,8 +392,8 @@ struct cost score_total(const struct score *sc)
 				rack_rules(crowding / CROWDING_REPEAT, crowding % CROWDING_REPEAT);
 		}
 	}
-	for (const struct row *row = sc->rows; row; row = row->next)
-		for (const struct tally *tally = row->v; tally < row->v + row->n; tally++) {
+	for (const struct score_row *row = sc->rows; row; row = row->next)
+		for (const struct score_tally *tally = row->v; tally < row->v + row->n; tally++) {
 			double off = (double)tally->value - tally->ideal;
 			double outside = band_cost(sc, row, tally, tally->value);
 
@@ -402,7 +403,7 @@ struct cost score_total(const struct score *sc)
 	return total;
 }
 
-static void add_costs(const struct score *sc, const struct piece *piece, struct spot at,
+static void add_costs(const struct score *sc, const struct score_piece *piece, struct spot at,
 	double sign, double by_measure[MEASURES])
 {
 	struct loads loads;
@@ -413,7 +414,7 @@ static void add_costs(const struct score *sc, const struct piece *piece, struct 
 }
 
 enum measure score_reason(
-	const struct score *sc, const struct piece *piece, struct spot own, struct spot rival)
+	const struct score *sc, const struct score_piece *piece, struct spot own, struct spot rival)
 {
 	double gains[MEASURES] = { 0 };
 	enum measure best = MEASURES;

@@ -14,7 +14,7 @@
 enum role { ROLE_REPLICA, ROLE_LEADER, ROLE_SUCCESSOR };
 
 /* One sum, such as the bytes on a node. */
-struct tally {
+struct score_tally {
 	int64_t value;
 	struct band band;
 	double ideal;
@@ -22,9 +22,9 @@ struct tally {
 };
 
 /* The tallies of one measure: one for each node, unless `struct score` says otherwise. */
-struct row {
+struct score_row {
 	enum measure measure;
-	struct tally *v;
+	struct score_tally *v;
 	int n;
 	bool sums_weights; /* of a topic's row; or else it counts pieces */
 	double unit;       /* the price of changes that shift a value by 1 */
@@ -32,14 +32,14 @@ struct row {
 	double step;       /* a value outside its band counts as this much further out */
 	int64_t margin;    /* inside each end of the band, which a value avoids if that is cheap */
 	const struct topic *topic; /* of a selected topic's first row */
-	struct row *next;
+	struct score_row *next;
 };
 
 /* What the search moves from node to node. */
-struct piece {
+struct score_piece {
 	struct part *part;
-	struct replica *re; /* only for ROLE_REPLICA */
-	struct row *topic;  /* NULL: its topic has no row */
+	struct replica *re;      /* only for ROLE_REPLICA */
+	struct score_row *topic; /* NULL: its topic has no row */
 	struct spot at;
 	struct spot start; /* before the search */
 	int home;          /* where it costs nothing; may be NOWHERE */
@@ -54,15 +54,15 @@ struct score {
 	enum role role;
 	bool is_balance; /* no piece has to move; otherwise each has lost its place */
 	bool lacks_room; /* a full disk has refused a piece */
-	struct piece *pieces;
+	struct score_piece *pieces;
 	size_t n_pieces, cap_pieces;
-	struct row *rows;
+	struct score_row *rows;
 	/*
 	 * The rows that aren't of one topic; may be NULL. MEASURE_COPIED and MEASURE_MOVES have one
 	 * tally, and MEASURE_FAILOVER has one for each pair of leader and successor.
 	 */
-	struct row *of[MEASURES];
-	struct row **dirs;       /* NULL, or for each node a row with a tally for each disk */
+	struct score_row *of[MEASURES];
+	struct score_row **dirs; /* NULL, or for each node a row with a tally for each disk */
 	unsigned insisted;       /* a bit for each measure that comes first at full pressure */
 	double pull;             /* weaker in wider bands, so that it never pays for a change */
 	double slopes[MEASURES]; /* the cost of one unit outside the band */
@@ -77,32 +77,32 @@ struct cost {
 void score_init(struct score *sc, struct placement *pm, enum role role, bool is_balance);
 void score_fini(struct score *sc);
 /* The values of the rows must include the piece already. */
-void score_add_piece(struct score *sc, struct piece piece);
+void score_add_piece(struct score *sc, struct score_piece piece);
 /* Its tallies don't count until they have an aim. */
-struct row *score_add_row(struct score *sc, enum measure measure, int n, double unit);
-void tally_aim(struct tally *tally, double ideal, struct band band);
+struct score_row *score_add_row(struct score *sc, enum measure measure, int n, double unit);
+void tally_aim(struct score_tally *tally, double ideal, struct band band);
 /* The row only pulls. */
-void row_release(struct row *row);
+void row_release(struct score_row *row);
 /* The row's values may stay as they are, but get no worse. */
-void row_hold(struct row *row);
+void row_hold(struct score_row *row);
 /* The same, but the search may leave these bands until the pressure is full. */
-void score_insist(struct score *sc, struct row *row);
-double row_mean_ideal(const struct row *row);
+void score_insist(struct score *sc, struct score_row *row);
+double row_mean_ideal(const struct score_row *row);
 
 /* From 0 to 1. The slopes rise with it, so that the cheapest changes are made first. */
 void score_press(struct score *sc, double pressure);
 /* For a piece that is NOWHERE. The result is NOWHERE if the piece may not go to the node. */
-struct spot score_find_spot(struct score *sc, const struct piece *piece, int node);
+struct spot score_find_spot(struct score *sc, const struct score_piece *piece, int node);
 /* What a piece that is NOWHERE would cost at the spot, which may be NOWHERE too. */
-struct cost score_cost(const struct score *sc, const struct piece *piece, struct spot at);
+struct cost score_cost(const struct score *sc, const struct score_piece *piece, struct spot at);
 /* Checks no rule. */
-void score_put(struct score *sc, struct piece *piece, struct spot to);
+void score_put(struct score *sc, struct score_piece *piece, struct spot to);
 /* Returns each piece to its start. */
 void score_undo(struct score *sc);
 struct cost score_total(const struct score *sc);
 /* For a piece that is NOWHERE: the measure that most prefers `own` to `rival`; or MEASURES. */
-enum measure score_reason(
-	const struct score *sc, const struct piece *piece, struct spot own, struct spot rival);
+enum measure score_reason(const struct score *sc, const struct score_piece *piece, struct spot own,
+	struct spot rival);
 
 /* How far the measure's values are outside their bands, in the units of the score. */
 double score_distance(const struct score *sc, enum measure measure);

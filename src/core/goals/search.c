@@ -30,15 +30,15 @@ struct search {
 	struct score *sc;
 	uint64_t random;
 	double heat;
-	struct piece **away; /* the pieces that aren't at home, and some that have returned */
+	struct score_piece **away; /* the pieces that aren't at home, and some that have returned */
 	size_t n_away, cap_away;
-	struct piece **watched; /* the pieces whose topic has a row */
+	struct score_piece **watched; /* the pieces whose topic has a row */
 	size_t n_watched, cap_watched;
 	struct spot *best; /* for each piece */
 	struct cost best_cost;
 };
 
-struct choice {
+struct priced_spot {
 	struct spot spot;
 	struct cost cost;
 };
@@ -53,7 +53,7 @@ static double random_part(struct search *se)
 	return (double)random_below(se, 1 << 24) / (1 << 24);
 }
 
-static void put(struct search *se, struct piece *piece, struct spot to)
+static void put(struct search *se, struct score_piece *piece, struct spot to)
 {
 	score_put(se->sc, piece, to);
 	if (piece->is_away || to.node == piece->home)
@@ -64,7 +64,8 @@ static void put(struct search *se, struct piece *piece, struct spot to)
 
 /* ---- steps ---- */
 
-static void consider(struct search *se, const struct piece *piece, int node, struct choice *best)
+static void consider(
+	struct search *se, const struct score_piece *piece, int node, struct priced_spot *best)
 {
 	struct spot spot = score_find_spot(se->sc, piece, node);
 
@@ -73,15 +74,16 @@ static void consider(struct search *se, const struct piece *piece, int node, str
 	struct cost cost = score_cost(se->sc, piece, spot);
 
 	if (cost_is_less(cost, best->cost))
-		*best = (struct choice){ .spot = spot, .cost = cost };
+		*best = (struct priced_spot){ .spot = spot, .cost = cost };
 }
 
 /* For a piece that is NOWHERE: the best of its home and `n_tried` nodes, other than `except`. */
-static struct choice choose(struct search *se, const struct piece *piece, int n_tried, int except)
+static struct priced_spot choose(
+	struct search *se, const struct score_piece *piece, int n_tried, int except)
 {
 	const struct part *part = piece->part;
 	int n_nodes = se->sc->pm->n_nodes;
-	struct choice best = { .spot = NO_SPOT, .cost = score_cost(se->sc, piece, NO_SPOT) };
+	struct priced_spot best = { .spot = NO_SPOT, .cost = score_cost(se->sc, piece, NO_SPOT) };
 
 	if (piece->home != NOWHERE && piece->home != except)
 		consider(se, piece, piece->home, &best);
@@ -98,16 +100,16 @@ static struct choice choose(struct search *se, const struct piece *piece, int n_
 }
 
 /* The piece is on a node with too much of its topic. */
-static bool is_surplus(const struct piece *piece)
+static bool is_surplus(const struct score_piece *piece)
 {
 	if (!piece->topic || piece->at.node == NOWHERE)
 		return false;
-	const struct tally *tally = &piece->topic->v[piece->at.node];
+	const struct score_tally *tally = &piece->topic->v[piece->at.node];
 
 	return tally->value > tally->band.high;
 }
 
-static double allowed_loss(struct search *se, const struct piece *piece)
+static double allowed_loss(struct search *se, const struct score_piece *piece)
 {
 	double chance = random_part(se);
 	double heat = se->heat > 0 && is_surplus(piece) ? SURPLUS_HEAT : se->heat;
@@ -115,13 +117,13 @@ static double allowed_loss(struct search *se, const struct piece *piece)
 	return heat * piece->size * chance * chance;
 }
 
-static void relocate(struct search *se, struct piece *piece)
+static void relocate(struct search *se, struct score_piece *piece)
 {
 	struct spot was = piece->at;
 	struct cost allowed = { .score = allowed_loss(se, piece) };
 
 	score_put(se->sc, piece, NO_SPOT);
-	struct choice next = choose(se, piece, NODES_TRIED, was.node);
+	struct priced_spot next = choose(se, piece, NODES_TRIED, was.node);
 	bool moves = next.spot.node != NOWHERE &&
 		!cost_is_less(cost_plus(allowed, score_cost(se->sc, piece, was)), next.cost);
 
@@ -129,7 +131,7 @@ static void relocate(struct search *se, struct piece *piece)
 }
 
 /* Takes the piece from its place, and returns what it has cost there. */
-static struct cost lift(struct score *sc, struct piece *piece)
+static struct cost lift(struct score *sc, struct score_piece *piece)
 {
 	struct spot was = piece->at;
 
@@ -137,7 +139,7 @@ static struct cost lift(struct score *sc, struct piece *piece)
 	return score_cost(sc, piece, was);
 }
 
-static void displace(struct search *se, struct piece *piece, struct piece *other)
+static void displace(struct search *se, struct score_piece *piece, struct score_piece *other)
 {
 	struct score *sc = se->sc;
 	struct spot was = piece->at;
@@ -152,7 +154,7 @@ static void displace(struct search *se, struct piece *piece, struct piece *other
 		struct cost after = score_cost(sc, piece, spot);
 
 		score_put(sc, piece, spot);
-		struct choice next = choose(se, other, NODES_TRIED / 2, was.node);
+		struct priced_spot next = choose(se, other, NODES_TRIED / 2, was.node);
 
 		if (was.node != NOWHERE)
 			consider(se, other, was.node, &next);
@@ -167,11 +169,11 @@ static void displace(struct search *se, struct piece *piece, struct piece *other
 }
 
 /* A piece that has moved may have a better place by now. */
-static struct piece *pick_away(struct search *se)
+static struct score_piece *pick_away(struct search *se)
 {
 	while (se->n_away > 0) {
 		size_t at = random_below(se, se->n_away);
-		struct piece *piece = se->away[at];
+		struct score_piece *piece = se->away[at];
 
 		if (piece->at.node != piece->home)
 			return piece;
@@ -182,7 +184,7 @@ static struct piece *pick_away(struct search *se)
 }
 
 /* The largest pieces are few, and decide much. */
-static struct piece *pick_large(struct search *se)
+static struct score_piece *pick_large(struct search *se)
 {
 	double part = random_part(se);
 	double place = part * part * part * part;
@@ -190,10 +192,10 @@ static struct piece *pick_large(struct search *se)
 	return &se->sc->pieces[(size_t)(place * (double)se->sc->n_pieces)];
 }
 
-static struct piece *pick_surplus(struct search *se)
+static struct score_piece *pick_surplus(struct search *se)
 {
 	for (int i = 0; se->n_watched > 0 && i < PIECES_TRIED; i++) {
-		struct piece *piece = se->watched[random_below(se, se->n_watched)];
+		struct score_piece *piece = se->watched[random_below(se, se->n_watched)];
 
 		if (is_surplus(piece))
 			return piece;
@@ -201,7 +203,7 @@ static struct piece *pick_surplus(struct search *se)
 	return pick_large(se);
 }
 
-static struct piece *pick(struct search *se)
+static struct score_piece *pick(struct search *se)
 {
 	switch (random_below(se, 8)) {
 	case 0:
@@ -216,7 +218,7 @@ static struct piece *pick(struct search *se)
 	}
 }
 
-static struct piece *pick_neighbour(struct search *se, const struct piece *piece)
+static struct score_piece *pick_neighbour(struct search *se, const struct score_piece *piece)
 {
 	size_t at = (size_t)(piece - se->sc->pieces);
 	size_t first = at - MIN(at, NEIGHBOURS);
@@ -227,7 +229,7 @@ static struct piece *pick_neighbour(struct search *se, const struct piece *piece
 
 /* A quick test, which saves most of the work on a pair that can't help. */
 static bool may_displace(
-	const struct score *sc, const struct piece *piece, const struct piece *other)
+	const struct score *sc, const struct score_piece *piece, const struct score_piece *other)
 {
 	const struct part *part = piece->part;
 	int node = other->at.node;
@@ -247,11 +249,11 @@ static bool may_displace(
 
 static void step(struct search *se)
 {
-	struct piece *piece = pick(se);
+	struct score_piece *piece = pick(se);
 	bool wants_pair = random_part(se) < PAIRS_PER_STEP;
 
 	for (int i = 0; wants_pair && i < PIECES_TRIED; i++) {
-		struct piece *other = i % 2 ? pick(se) : pick_neighbour(se, piece);
+		struct score_piece *other = i % 2 ? pick(se) : pick_neighbour(se, piece);
 
 		if (may_displace(se->sc, piece, other)) {
 			displace(se, piece, other);
@@ -266,8 +268,8 @@ static void step(struct search *se)
 /* The pieces of a partition stay adjacent. */
 static int largest_first(const void *a, const void *b)
 {
-	const struct piece *x = a;
-	const struct piece *y = b;
+	const struct score_piece *x = a;
+	const struct score_piece *y = b;
 
 	if (x->size != y->size)
 		return x->size > y->size ? -1 : 1;
@@ -280,7 +282,7 @@ static void place_greedily(struct search *se)
 {
 	struct score *sc = se->sc;
 
-	for (struct piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++)
+	for (struct score_piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++)
 		if (piece->at.node == NOWHERE)
 			put(se, piece, choose(se, piece, sc->pm->n_nodes, NOWHERE).spot);
 		else
@@ -355,7 +357,7 @@ void search_lower_score(struct score *sc)
 	if (sc->n_pieces == 0)
 		return;
 	qsort(sc->pieces, sc->n_pieces, sizeof(*sc->pieces), largest_first);
-	for (struct piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++)
+	for (struct score_piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++)
 		if (piece->topic)
 			*array_push(se.watched, se.n_watched, se.cap_watched) = piece;
 	se.best = mem_array(sc->n_pieces, sizeof(*se.best));
