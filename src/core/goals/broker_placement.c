@@ -117,6 +117,11 @@ static void bar_old_copies(struct goal_context *gc, int node)
 	}
 }
 
+static bool balances_sizes(const struct goal *goal)
+{
+	return (goal->kind == GOAL_ADD || goal->kind == GOAL_REBALANCE) && !goal->by_traffic;
+}
+
 /* The broker's logs are in the order of the partitions. */
 static void read_old_disks(struct goal_context *gc, int node)
 {
@@ -190,6 +195,9 @@ static void read_sizes(struct goal_context *gc)
 			"sizes. Check that kafops can reach all brokers, or leave out the limit.",
 			plan_term(gc->fa, "--max-bytes", "the field Copy up to"));
 	pm->counts_replicas |= total == 0;
+	if (total == 0 && n_unsized == 0 && pm->n_parts > 0 && balances_sizes(gc->goal))
+		plan_report(gc->plan, NULL, SEVERITY_INFO, "no-data",
+			"All partitions are empty, so the plan evens out their number.");
 	pm->mean_bytes = all_bytes / larger((int64_t)pm->n_parts, 1);
 	if (!pm->counts_replicas)
 		mark_large_topics(gc, all_bytes);
@@ -248,7 +256,7 @@ void broker_placement_read(struct goal_context *gc)
 	for (int i = 0; i < gc->pm.n_nodes; i++) {
 		if (!gc->fa->settings.reuses_old_copies)
 			bar_old_copies(gc, i);
-		if (goal_balances_brokers(gc->goal->kind) && !gc->goal->by_traffic)
+		if (balances_sizes(gc->goal))
 			read_old_disks(gc, i);
 	}
 	report_missing_racks(gc);

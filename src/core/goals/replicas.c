@@ -141,11 +141,20 @@ static bool even_out_all(struct placement *pm)
 	return is_even;
 }
 
-/*
- * Aims only at the bytes, and makes no selected topic less even. Returns whether it has copied.
- * With a budget each gain counts, because the operator wants to get as near as the budget allows.
+/* With a budget each gain counts, because the operator wants to get as near as the budget allows.
  */
-static bool even_out_bytes(struct placement *pm)
+static bool has_gained_bytes(const struct score *sc, double before)
+{
+	const struct score_row *bytes = sc->of[MEASURE_BYTES];
+	double least = sc->pm->has_budget ? 0 : LEAST_GAIN * row_mean_ideal(bytes) * bytes->unit;
+	double after = score_distance(sc, MEASURE_BYTES);
+
+	return after == 0 || before - after > least;
+}
+
+/* Aims only at the bytes, and makes no selected topic less even. Returns the distance of the bytes
+ * from their bands before its copies, or 0 without copies. */
+static double even_out_bytes(struct placement *pm)
 {
 	struct score sc;
 
@@ -155,37 +164,39 @@ static bool even_out_bytes(struct placement *pm)
 			row_hold(row);
 		else if (row->measure != MEASURE_BYTES)
 			row_release(row);
-	const struct score_row *bytes = sc.of[MEASURE_BYTES];
-	double least_gain = pm->has_budget ? 0 : LEAST_GAIN * row_mean_ideal(bytes) * bytes->unit;
 	double before = score_distance(&sc, MEASURE_BYTES);
 	bool has_gained = false;
 
 	if (before > 0) {
 		search_lower_score(&sc);
-		double after = score_distance(&sc, MEASURE_BYTES);
-
-		has_gained = after == 0 || before - after > least_gain;
+		has_gained = has_gained_bytes(&sc, before);
 		keep_or_undo(&sc, has_gained);
 	}
 	score_fini(&sc);
-	return has_gained;
+	return has_gained ? before : 0;
 }
 
-/* Aims at the other measures, but keeps the bytes as even as they are, at about their price. */
-static void even_out_the_rest(struct placement *pm)
+/*
+ * Aims at all measures again, at about the price of the present copies. Even bytes stay even. Bytes
+ * that can't get even are no reason to heap small replicas on one node.
+ */
+static void even_out_at_true_price(struct placement *pm, double first_distance)
 {
 	struct score sc;
 	double copied = 0;
 
 	aims_init_score(&sc, pm, true);
-	for (const struct score_piece *piece = sc.pieces; piece < sc.pieces + sc.n_pieces; piece++)
+	for (struct score_piece *piece = sc.pieces; piece < sc.pieces + sc.n_pieces; piece++) {
+		piece->start = (struct spot){ .node = piece->home, .disk = piece->re->old_disk };
 		if (piece->at.node != piece->home)
 			copied += (double)piece->part->weight;
+	}
 	limit_price(&sc, MEASURE_COPIED, sc.of[MEASURE_BYTES], copied);
-	score_insist(&sc, sc.of[MEASURE_BYTES]);
-	score_insist(&sc, sc.of[MEASURE_COPIED]);
+	score_insist(&sc, MEASURE_COPIED);
+	if (score_distance(&sc, MEASURE_BYTES) == 0)
+		score_insist(&sc, MEASURE_BYTES);
 	search_lower_score(&sc);
-	note_reasons(&sc);
+	keep_or_undo(&sc, has_gained_bytes(&sc, first_distance));
 	score_fini(&sc);
 }
 
@@ -246,9 +257,13 @@ struct uneven_topics balance_replicas(struct placement *pm)
 		all_bytes += (double)part->bytes * part->n;
 	int64_t allowance = (int64_t)(all_bytes * REPAIR_PRICE);
 
-	/* Large replicas and full disks can raise the true price, or put the band out of reach. */
-	if (!even_out_all(pm) && even_out_bytes(pm))
-		even_out_the_rest(pm);
+	if (!even_out_all(pm)) {
+		/* Large replicas and full disks raise the price, or put the band out of reach. */
+		double first_distance = even_out_bytes(pm);
+
+		if (first_distance > 0)
+			even_out_at_true_price(pm, first_distance);
+	}
 	allowance = repair(pm, MEASURE_REPLICAS, allowance);
 	repair(pm, MEASURE_TOPIC, allowance);
 	return uneven;

@@ -107,25 +107,13 @@ void row_release(struct score_row *row)
 		row->v[i].band = (struct band){ .low = 0, .high = INT64_MAX };
 }
 
-static void widen_to_values(struct score_row *row)
+void row_hold(struct score_row *row)
 {
+	row->urgency = HELD_URGENCY;
 	for (struct score_tally *tally = row->v; tally < row->v + row->n; tally++) {
 		tally->band.low = MIN(tally->band.low, tally->value);
 		tally->band.high = MAX(tally->band.high, tally->value);
 	}
-}
-
-void row_hold(struct score_row *row)
-{
-	widen_to_values(row);
-	row->urgency = HELD_URGENCY;
-}
-
-void score_insist(struct score *sc, struct score_row *row)
-{
-	widen_to_values(row);
-	sc->insisted |= 1u << row->measure;
-	score_press(sc, 1);
 }
 
 static double row_distance(const struct score_row *row)
@@ -179,6 +167,12 @@ struct uneven_topics score_uneven_topics(const struct score *sc)
 			uneven.n++;
 		}
 	return uneven;
+}
+
+void score_insist(struct score *sc, enum measure measure)
+{
+	sc->insisted |= 1u << measure;
+	score_press(sc, 1);
 }
 
 void score_press(struct score *sc, double pressure)

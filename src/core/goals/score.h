@@ -85,10 +85,10 @@ void tally_aim(struct score_tally *tally, double ideal, struct band band);
 void row_release(struct score_row *row);
 /* The row's values may stay as they are, but get no worse. */
 void row_hold(struct score_row *row);
-/* The same, but the search may leave these bands until the pressure is full. */
-void score_insist(struct score *sc, struct score_row *row);
 double row_mean_ideal(const struct score_row *row);
 
+/* At full pressure, this measure comes before the others. */
+void score_insist(struct score *sc, enum measure measure);
 /* From 0 to 1. The slopes rise with it, so that the cheapest changes are made first. */
 void score_press(struct score *sc, double pressure);
 /* For a piece that is NOWHERE. The result is NOWHERE if the piece may not go to the node. */

@@ -345,9 +345,9 @@ static struct uneven_cause choose_cause(const struct cause_search *se)
 	return se->examples[se->repairs ? heaviest : OBSTACLE_NONE];
 }
 
-struct uneven_cause layout_cause(const struct plan_layout *lay, const struct plan_marks *pins)
+static struct uneven_cause cause_of(
+	const struct plan_layout *lay, const struct uneven_case *it, const struct plan_marks *pins)
 {
-	const struct uneven_case *it = &lay->worst;
 	struct cause_search se = { .lay = lay, .it = it, .gauge = &it->gauge, .pins = pins };
 	int64_t value = it->gauge.values[LAYOUT_AFTER][it->place];
 
@@ -367,4 +367,16 @@ struct uneven_cause layout_cause(const struct plan_layout *lay, const struct pla
 		add_topic(&se, &lay->topics[i]);
 	pattern_free(&se.excluded);
 	return choose_cause(&se);
+}
+
+/* A balance gives up other measures for bytes that it can't even out, so both have one cause. */
+struct uneven_cause layout_cause(const struct plan_layout *lay, const struct plan_marks *pins)
+{
+	struct uneven_cause cause = cause_of(lay, &lay->worst, pins);
+	bool has_uneven_bytes = lay->is_balance && lay->uneven & 1U << MEASURE_BYTES;
+
+	if (cause.obstacle == OBSTACLE_NONE && has_uneven_bytes &&
+		lay->worst.gauge.measure < MEASURE_SENT)
+		return cause_of(lay, &lay->worst_bytes, pins);
+	return cause;
 }

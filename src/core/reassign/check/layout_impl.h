@@ -136,7 +136,8 @@ struct plan_layout {
 	struct arena *judged;
 	struct layout_verdict verdict;
 	struct uneven_case worst;
-	unsigned uneven; /* a bit for each measure that is outside its limit */
+	struct uneven_case worst_bytes; /* valid if `uneven` has MEASURE_BYTES */
+	unsigned uneven;                /* a bit for each measure that is outside its limit */
 	double *fair_bytes;
 };
 

@@ -171,6 +171,11 @@ static void add_case(struct plan_layout *lay, const struct uneven_case *it)
 {
 	if (ranks_higher(lay, it))
 		lay->worst = *it;
+	bool is_first = !(lay->uneven & 1U << MEASURE_BYTES);
+
+	if (it->gauge.measure == MEASURE_BYTES &&
+		(is_first || it->excess > lay->worst_bytes.excess))
+		lay->worst_bytes = *it;
 	lay->uneven |= 1U << it->gauge.measure;
 }
 
