@@ -303,7 +303,8 @@ struct spot score_find_spot(struct score *sc, const struct score_piece *piece, i
 static inline double band_cost(const struct score *sc, const struct score_row *row,
 	const struct score_tally *tally, int64_t value)
 {
-	int64_t beyond = value - tally->band.high;
+	/* A dir's sum can be negative, because a replica that leaves has its leader's size. */
+	int64_t beyond = MAX(value, 0) - tally->band.high;
 
 	if (tally->band.low > 0)
 		beyond = MAX(beyond, tally->band.low - value);
