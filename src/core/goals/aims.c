@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Says what even replicas are: the fair shares of the nodes, their log dirs and the large topics.
- */
+/* Sets the score for replicas: the fair shares of the nodes, log dirs and large topics. */
 #include "aims.h"
 
 #include "base/minmax.h"
@@ -90,14 +89,6 @@ static void add_to_shares(struct shares *sh, struct parts parts, enum amount by,
 	}
 }
 
-static void aim_at_ideals(struct aims *am, struct score_row *row, enum measure limit)
-{
-	for (int i = 0; i < row->n; i++)
-		if (am->nodes[i].takes_part)
-			tally_aim(&row->v[i], am->ideals[i],
-				measure_band(limit, am->ideals[i], am->pm->tolerance));
-}
-
 /* Adds a row for the replicas of these partitions, with the bands of the measure `limit`. */
 static struct score_row *add_row(struct aims *am, enum measure measure, struct parts parts,
 	enum amount by, enum measure limit)
@@ -118,7 +109,7 @@ static struct score_row *add_row(struct aims *am, enum measure measure, struct p
 		shares_add(am->shares, pm->nodes[node].other_load, &node, 1, am->sc->is_balance);
 	}
 	shares_divide(am->shares, am->ideals);
-	aim_at_ideals(am, row, limit);
+	score_aim_row(am->sc, row, am->nodes, am->ideals, limit);
 	return row;
 }
 
@@ -136,7 +127,7 @@ static struct score_row *add_leader_row(struct aims *am, enum measure measure, s
 			row->v[node].value++;
 	}
 	shares_divide_evenly(am->nodes, row->n, total, am->ideals);
-	aim_at_ideals(am, row, measure);
+	score_aim_row(am->sc, row, am->nodes, am->ideals, measure);
 	return row;
 }
 

@@ -10,7 +10,8 @@ static const char *uneven_topics(const struct goal_context *gc, struct uneven_to
 {
 	if (uneven.n == 1)
 		return arena_printf(gc->plan->ar, "topic %s", uneven.example->name);
-	return arena_printf(gc->plan->ar, "%zu topics, such as %s,", uneven.n, uneven.example->name);
+	return arena_printf(
+		gc->plan->ar, "%zu topics, such as %s,", uneven.n, uneven.example->name);
 }
 
 /* A broker that is down will probably return, so a balance takes nothing from it. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The goals that change replica lists: which replicas each goal hands to which optimiser. */
+/* The goals that change replica lists: each chooses the replicas that need a new broker. */
 #include <string.h>
 
 #include "base/str.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the goals share: each builds a placement, runs optimisers on it, and writes the plan. */
+/* What the goals share: each builds a placement, runs searches on it, and writes the plan. */
 #ifndef CORE_GOALS_CONTEXT_H
 #define CORE_GOALS_CONTEXT_H
 

@@ -273,7 +273,8 @@ static void find_large_topics(const struct goal_context *gc, struct strset *larg
 		const struct topic *tp = cl->topics[t];
 
 		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
-			bytes[t] = disk_bytes_plus(bytes[t], larger(plan_partition_bytes(cl, tp, pt), 0));
+			bytes[t] = disk_bytes_plus(
+				bytes[t], larger(plan_partition_bytes(cl, tp, pt), 0));
 		all_bytes = disk_bytes_plus(all_bytes, bytes[t]);
 	}
 	for (size_t t = 0; t < cl->n_topics; t++)

@@ -64,9 +64,12 @@ void choose_disks(struct placement *pm)
 	while (n_large < copies.n && !placement_is_small(pm, copies.v[n_large]->part))
 		n_large++;
 	qsort(copies.v + n_large, copies.n - n_large, sizeof(*copies.v), in_plan_order);
-	placement_save(copies, spots);
-	for (size_t i = 0; i < copies.n; i++)
+	for (size_t i = 0; i < copies.n; i++) {
+		spots[i] = replica_spot(copies.v[i]);
 		placement_put(pm, copies.v[i], NO_SPOT);
-	if (!place_again(pm, copies, spots))
-		placement_restore(pm, copies, spots);
+	}
+	if (place_again(pm, copies, spots))
+		return;
+	for (size_t i = 0; i < copies.n; i++)
+		placement_put(pm, copies.v[i], spots[i]);
 }

@@ -16,7 +16,7 @@ static const double SUCCESSOR_PRICE = 0.5;
 static const double TIE_PRICE = 0.002;
 /* If the limits are out of reach, new leaders must remove this part of the distance. */
 static const double LEAST_GAIN = 0.05;
-/* Of a share. Logs grow during the run, and the result should still be even then. */
+/* Logs grow during the run, so the led bytes avoid this part of a share at the limit. */
 static const double LED_MARGIN = 0.01;
 /* A selected topic comes before the totals. */
 static const double SELECTED_URGENCY = 20;
@@ -88,10 +88,7 @@ static struct score_row *add_row(
 		total += amount;
 	}
 	shares_divide_evenly(ld->nodes, pm->n_nodes, total, ld->ideals);
-	for (int i = 0; i < pm->n_nodes; i++)
-		if (ld->nodes[i].takes_part)
-			tally_aim(&row->v[i], ld->ideals[i],
-				measure_band(limit, ld->ideals[i], pm->tolerance));
+	score_aim_row(&ld->sc, row, ld->nodes, ld->ideals, limit);
 	return row;
 }
 

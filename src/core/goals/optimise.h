@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the goals can have done to a placement. All but the traffic use one score and one search. */
+/* The searches that the goals run on a placement. All but disks and traffic lower a score. */
 #ifndef CORE_GOALS_OPTIMISE_H
 #define CORE_GOALS_OPTIMISE_H
 

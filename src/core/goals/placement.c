@@ -155,18 +155,6 @@ void placement_set_leader(struct placement *pm, struct part *part, int leader)
 	part->leader = leader;
 }
 
-void placement_save(struct replicas set, struct spot *spots)
-{
-	for (size_t i = 0; i < set.n; i++)
-		spots[i] = replica_spot(set.v[i]);
-}
-
-void placement_restore(struct placement *pm, struct replicas set, const struct spot *spots)
-{
-	for (size_t i = 0; i < set.n; i++)
-		placement_put(pm, set.v[i], spots[i]);
-}
-
 void placement_reorder(struct placement *pm, struct part *part, int from, int to)
 {
 	struct replica moved = part->replicas[from];
@@ -225,7 +213,9 @@ static bool is_emptier(const struct disk *a, const struct disk *b, int64_t bytes
 		return a->bytes < b->bytes;
 	if (fill_with(a, bytes) != fill_with(b, bytes))
 		return fill_with(a, bytes) < fill_with(b, bytes);
-	return a->volume.size != b->volume.size ? a->volume.size > b->volume.size : a->bytes < b->bytes;
+	if (a->volume.size != b->volume.size)
+		return a->volume.size > b->volume.size;
+	return a->bytes < b->bytes;
 }
 
 int placement_best_disk(const struct placement *pm, const struct part *part, int node)
@@ -234,10 +224,12 @@ int placement_best_disk(const struct placement *pm, const struct part *part, int
 	bool is_small = placement_is_small(pm, part);
 	int best = NOWHERE;
 
-	for (int i = 0; i < pm->nodes[node].n_disks; i++)
-		if (placement_fits(pm, part, (struct spot){ node, i }) &&
-			(best == NOWHERE || is_emptier(&disks[i], &disks[best], part->bytes, is_small)))
+	for (int i = 0; i < pm->nodes[node].n_disks; i++) {
+		if (!placement_fits(pm, part, (struct spot){ node, i }))
+			continue;
+		if (best == NOWHERE || is_emptier(&disks[i], &disks[best], part->bytes, is_small))
 			best = i;
+	}
 	return best;
 }
 

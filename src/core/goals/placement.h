@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the optimisers work on: replicas on nodes. The nodes are the brokers of a cluster, or the
+ * What the goals work on: replicas on nodes. The nodes are the brokers of a cluster, or the
  * log dirs of one broker. Nodes and disks are named by their index.
  */
 #ifndef CORE_GOALS_PLACEMENT_H
@@ -12,7 +12,7 @@
 
 enum { NOWHERE = -1, CROWDING_REPEAT = REPLICAS_MAX * REPLICAS_MAX };
 
-/* No sum of sizes in a placement is larger, so the optimisers' arithmetic can't overflow. */
+/* No sum of sizes in a placement is larger, so the searches' arithmetic can't overflow. */
 #define PLACEMENT_BYTES_MAX (INT64_C(1) << 56)
 
 struct disk {
@@ -88,13 +88,13 @@ struct placement {
 	int64_t mean_bytes;   /* of a partition */
 	int64_t budget;       /* the bytes that may still be copied */
 	int tolerance;        /* of the bands, in tenths of a percent */
-	bool has_budget;      /* the operator has limited it */
+	bool has_budget;      /* the operator has limited `budget` */
 	bool counts_replicas; /* each weight is 1 */
 	bool has_dirs_as_nodes;
 	bool evens_each_topic; /* before the totals */
 	bool wants_reasons;
-	bool was_uneven; /* so a balance has searched */
-	bool needs_own_rack;  /* a copy may only go to a rack that its partition isn't in */
+	bool was_uneven;     /* a balance has searched for a better layout */
+	bool needs_own_rack; /* a copy may only go to a rack that its partition isn't in */
 	struct arena *ar;
 };
 
@@ -138,8 +138,6 @@ struct replicas placement_select(struct placement *pm, bool (*is_wanted)(const s
 void placement_put(struct placement *pm, struct replica *re, struct spot to);
 void placement_move(struct placement *pm, struct replica *re, int node); /* to the best disk */
 void placement_set_leader(struct placement *pm, struct part *part, int leader);
-void placement_save(struct replicas set, struct spot *spots);
-void placement_restore(struct placement *pm, struct replicas set, const struct spot *spots);
 /* Moves a replica to another place of its list, whose first replica must be the leader. */
 void placement_reorder(struct placement *pm, struct part *part, int from, int to);
 
@@ -148,7 +146,7 @@ struct parts placement_parts(const struct placement *pm);
 bool placement_next_topic(const struct placement *pm, struct parts *topic);
 
 bool placement_fits(const struct placement *pm, const struct part *part, struct spot spot);
-/* Its number matters more to a disk than its size. */
+/* A disk is chosen for such a partition by its number of replicas, not by its bytes. */
 bool placement_is_small(const struct placement *pm, const struct part *part);
 /* Of the disks that fit, the emptiest one; or NOWHERE. */
 int placement_best_disk(const struct placement *pm, const struct part *part, int node);

@@ -101,6 +101,15 @@ void tally_aim(struct score_tally *tally, double ideal, struct band band)
 	tally->band = band;
 }
 
+void score_aim_row(const struct score *sc, struct score_row *row, const struct share_node *nodes,
+	const double *ideals, enum measure limit)
+{
+	for (int i = 0; i < row->n; i++)
+		if (nodes[i].takes_part)
+			tally_aim(&row->v[i], ideals[i],
+				measure_band(limit, ideals[i], sc->pm->tolerance));
+}
+
 void row_release(struct score_row *row)
 {
 	for (int i = 0; i < row->n; i++)
@@ -271,8 +280,9 @@ void score_undo(struct score *sc)
 static bool can_take_role(const struct score *sc, const struct score_piece *piece, int node)
 {
 	const struct part *part = piece->part;
+	int first = sc->role == ROLE_SUCCESSOR ? 1 : 0;
 
-	for (int i = sc->role == ROLE_SUCCESSOR; i < part->n; i++)
+	for (int i = first; i < part->n; i++)
 		if (part->replicas[i].node == node)
 			return part->replicas[i].can_lead || node == piece->home;
 	return false;
@@ -343,17 +353,22 @@ static bool has_rules(const struct score *sc)
 	return sc->role == ROLE_REPLICA && !sc->is_balance;
 }
 
-/* All that doesn't depend on other pieces. */
+/* The part of the cost that doesn't depend on other pieces. */
 static struct cost own_cost(const struct score *sc, const struct score_piece *piece, int node)
 {
-	bool is_optional = sc->pm->needs_own_rack;
+	struct cost cost = { 0 };
 
-	if (node == NOWHERE)
-		return (struct cost){ RULE_UNPLACED,
-			is_optional ? 0 : UNPLACED_SLOPE * piece->size };
-	bool is_silent = has_rules(sc) && sc->pm->nodes[node].is_silent;
-
-	return (struct cost){ is_silent ? RULE_SILENT : 0, node == piece->home ? 0 : piece->price };
+	if (node == NOWHERE) {
+		cost.rules = RULE_UNPLACED;
+		if (!sc->pm->needs_own_rack) /* such a replica can stay at home */
+			cost.score = UNPLACED_SLOPE * piece->size;
+		return cost;
+	}
+	if (has_rules(sc) && sc->pm->nodes[node].is_silent)
+		cost.rules = RULE_SILENT;
+	if (node != piece->home)
+		cost.score = piece->price;
+	return cost;
 }
 
 struct cost score_cost(const struct score *sc, const struct score_piece *piece, struct spot at)

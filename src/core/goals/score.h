@@ -81,7 +81,10 @@ void score_add_piece(struct score *sc, struct score_piece piece);
 /* Its tallies don't count until they have an aim. */
 struct score_row *score_add_row(struct score *sc, enum measure measure, int n, double unit);
 void tally_aim(struct score_tally *tally, double ideal, struct band band);
-/* The row only pulls. */
+/* Aims at the ideal of each node that takes part, with the bands of the measure `limit`. */
+void score_aim_row(const struct score *sc, struct score_row *row, const struct share_node *nodes,
+	const double *ideals, enum measure limit);
+/* Removes the row's bands, so that it only pulls. */
 void row_release(struct score_row *row);
 /* The row's values may stay as they are, but get no worse. */
 void row_hold(struct score_row *row);
@@ -106,7 +109,8 @@ enum measure score_reason(const struct score *sc, const struct score_piece *piec
 
 /* How far the measure's values are outside their bands, in the units of the score. */
 double score_distance(const struct score *sc, enum measure measure);
-int score_count_uneven(const struct score *sc); /* measures */
+/* How many measures have a value outside its band. */
+int score_count_uneven(const struct score *sc);
 struct uneven_topics score_uneven_topics(const struct score *sc);
 
 /* search.c: moves the pieces until the score is low. It counts steps, not time. */
