@@ -281,7 +281,7 @@ static void add_topic(struct cause_search *se, const struct layout_topic *topic)
 		add_part(se, &topic->parts[i]);
 }
 
-/* A partition that is alone more than its place may have. It also leaves too little for others. */
+/* The partition alone exceeds its place's limit, or leaves too little for another place. */
 static bool is_giant(const struct cause_search *se, const struct layout_part *part)
 {
 	struct replica_list list = part->lists[LAYOUT_AFTER];

@@ -8,7 +8,6 @@ enum {
 	FEW_CHANGES = 2,    /* partitions; the operator has chosen their places */
 	FEW_PARTITIONS = 3, /* for each broker; with fewer, no layout is even */
 	FREE_COPIES = 200,  /* a balance may always copy one part in so many of the bytes */
-	PER_MILLE = 1000
 };
 
 static const double NO_IDEAL = -1;
@@ -45,7 +44,7 @@ bool layout_repairs(const struct plan_layout *lay, enum measure measure, bool is
 	return lay->is_balance;
 }
 
-/* The other plans aim at something else than even totals, so they get at most a note. */
+/* The other plans don't aim at even totals, so they get at most a note. */
 static bool may_warn(const struct plan_layout *lay)
 {
 	const struct goal *goal = lay->goal;
@@ -69,10 +68,8 @@ static struct layout_gauge gauge_new(struct plan_layout *lay, enum measure measu
 
 		gauge.values[side] = arena_alloc(lay->judged, n * sizeof(int64_t));
 		gauge.ideals[side] = arena_alloc(lay->judged, n * sizeof(double));
-		for (size_t i = 0; i < n; i++) {
-			gauge.values[side][i] = 0;
+		for (size_t i = 0; i < n; i++)
 			gauge.ideals[side][i] = NO_IDEAL;
-		}
 	}
 	return gauge;
 }
@@ -137,7 +134,7 @@ static bool is_tiny(const struct plan_layout *lay)
 	return lay->n_parts < (int64_t)FEW_PARTITIONS * lay->n_members[LAYOUT_AFTER];
 }
 
-/* One partition is more than the band allows, and one partition is all that is wrong. */
+/* One partition is larger than the margin, and the value misses its limit by at most one. */
 static bool is_rounding(const struct plan_layout *lay, const struct uneven_case *it)
 {
 	enum measure measure = it->gauge.measure;
@@ -284,8 +281,7 @@ static double needed_moves(const struct layout_gauge *gauge, int first, int end,
 
 static double needed_for(const struct plan_layout *lay, const struct layout_gauge *gauge)
 {
-	int64_t high = measure_band(gauge->measure, PER_MILLE, tolerance_of(lay)).high;
-	double slack = (double)(high - PER_MILLE) / PER_MILLE;
+	double slack = measure_margin(gauge->measure, tolerance_of(lay));
 	double sum = 0;
 
 	if (!gauge->is_of_dirs)
@@ -318,7 +314,6 @@ static void judge_balance_price(struct plan_layout *lay, const struct layout_gau
 {
 	double least_bytes = needed_for(lay, bytes);
 	double least_moves = needed_for(lay, replicas);
-	double moves_for_bytes = 0;
 	int64_t stored = 0;
 
 	if (!lay->plan->goal.only || !lay->verdict.has_sizes)
@@ -328,7 +323,8 @@ static void judge_balance_price(struct plan_layout *lay, const struct layout_gau
 	if (lay->copied > stored / FREE_COPIES)
 		judge_price(lay, MEASURE_COPIED, 0, lay->copied, least_bytes);
 	/* If mainly the bytes are uneven, they decide how many replicas must move. */
-	moves_for_bytes = least_bytes * (double)lay->n_parts / (double)lay->bytes;
+	double moves_for_bytes = least_bytes * (double)lay->n_parts / (double)lay->bytes;
+
 	if (least_moves > 0 && least_moves * 2 >= moves_for_bytes)
 		judge_price(lay, MEASURE_MOVES, 0, lay->n_copies, least_moves);
 }
@@ -637,7 +633,7 @@ static void judge_brokers(struct plan_layout *lay)
 	note_disks_and_racks(lay);
 }
 
-/* Also a file can have nothing but moves between log dirs. */
+/* A plan from a file has no goal, so its moves must show this. */
 static bool stays_inside_brokers(const struct plan_layout *lay)
 {
 	if (lay->goal)

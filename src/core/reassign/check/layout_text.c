@@ -159,8 +159,7 @@ static void put_price_cause(struct strbuf *out, const struct plan_layout *lay)
 	else
 		strbuf_printf(out,
 			" Only whole partitions can move, and the other measures count too. To "
-			"copy "
-			"less, raise %s.",
+			"copy less, raise %s.",
 			term(lay, "--tolerance", "the tolerance"));
 }
 
