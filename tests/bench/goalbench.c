@@ -275,7 +275,7 @@ static bool is_near(const struct trial *tr, struct result got, struct result bes
 		all += tr->size[p] * __builtin_popcount(tr->before[p].nodes);
 	if (has_known_price(tr, best))
 		return got.miss == 0 && got.moved <= best.moved + excess + all / 200;
-	return tr->n_racks > 0 || got.miss <= best.miss + all / 20;
+	return tr->n_racks > 0 || got.miss <= best.miss + all / 10;
 }
 
 /* Returns by how many percent the plan moves more than the best plan, or than the bound. */

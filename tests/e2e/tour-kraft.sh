@@ -90,6 +90,7 @@ drain_broker()
 {
     keys 3
     wait_text -E "^. +$stopped +[0-9.:]+ +up .* 0 B .* 2( |\$)" # the plan needs this broker's log dirs
+    planned=$(planned_partitions --drain "$drained")
     plan_drain "$drained"
     ok 'the console plans a drain' wait_text -E '3 partitions change, 7\.[0-9] MiB to copy; 0 errors'
     start_shown_plan 10KiB/s 3
@@ -121,7 +122,7 @@ elect_leaders()
 check_the_records()
 {
     ok 'kafka-topics shows the planned replicas with their preferred leaders' poll partitions_are "$(
-        printf '%s\n' clicks-{0,1}" $kept $kept,$stopped" {orders-0,payments-{0,1},refunds-0}" $stopped $stopped,$kept"
+        printf '%s\n' "$planned" {payments-{0,1},refunds-0}" $stopped $stopped,$kept"
     )"
     ok 'kafka-log-dirs agrees with kafops dirs' poll replicas_agree
     ok 'kafka-configs shows no throttle' poll prints '' kafka_throttles

@@ -128,6 +128,12 @@ partitions_are()
     prints "$wanted" kafops_partitions && prints "$wanted" kafka_partitions
 }
 
+# planned_partitions GOAL...: prints the partitions as the goal's plan leaves them, for partitions_are.
+planned_partitions()
+{
+    items '"\(.topic)-\(.partition) \(.target_replicas[0]) \(.target_replicas | join(","))"' plan "$@"
+}
+
 # ---- replicas, as lines of "TOPIC-PARTITION BROKER LOG-DIR BYTES" ----
 
 kafops_replicas() { items '"\(.topic)-\(.partition) \(.broker) \(.log_dir) \(.size_bytes)"' dirs --replicas | sort; }

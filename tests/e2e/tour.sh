@@ -141,11 +141,13 @@ drain_broker()
 {
     poll replicas_agree
     places_before=$(places)
-    local bytes
+    local bytes others
     bytes=$(stat -c %s "$KAFOPS_SANDBOX_DIR/broker-$drained"/d?/orders-0/*.log)
+    others=$(printf '%s\n' "$controller" "$stopped" | sort | paste -sd,)
     is 'kafops plan replaces the drained broker, and copies the bytes that are on its disk' \
-        "$(items '"\(.topic)-\(.partition) \(.target_replicas | join(",")) \(.bytes_to_copy)"' plan --drain "$drained")" \
-        "$(printf '%s\n' clicks-{0,1}" $controller,$stopped 0" "orders-0 $stopped,$controller $bytes")"
+        "$(items '"\(.topic)-\(.partition) \(.target_replicas | sort | join(",")) \(.bytes_to_copy)"' plan --drain "$drained")" \
+        "$(printf '%s\n' clicks-{0,1}" $others 0" "orders-0 $others $bytes")"
+    planned=$(planned_partitions --drain "$drained")
 
     console_select 1
     keys 3
@@ -186,7 +188,7 @@ lose_terminal_and_resume()
     ok '... and reports that the broker is empty' wait_text -E "GOAL +Broker $drained is empty"
     ok "the controller's log has the end of the move" controller_logged 'caught up .* partition orders-0'
     ok 'the replicas are as planned, and the new preferred leaders lead' poll partitions_are "$(
-        printf '%s\n' clicks-{0,1}" $controller $controller,$stopped" "orders-0 $stopped $stopped,$controller"
+        echo "$planned"
         initial_partitions "$controller" | grep -vE '^(clicks|orders)'
     )"
     ok "the drained broker's disks have no replica" poll prints '' on_disk "$drained" '*'

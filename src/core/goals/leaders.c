@@ -265,6 +265,8 @@ static void aim_at_led_bytes(struct leading *ld)
 
 	row->unit = ld->per_byte;
 	row->margin = (int64_t)(row_mean_ideal(row) * LED_MARGIN);
+	/* Getting inside the band is worth a swap of two leaders, however little is missing. */
+	row->step = 2 / ld->per_byte + (double)row->margin;
 	if (ld->pm->evens_each_topic)
 		row_release(row);
 	ld->sc.of[MEASURE_LED] = row;
