@@ -93,7 +93,7 @@ after 'on a broker: a drain' '< Empty brokers >' 3 R
 ok '... with that broker checked, and its size afterwards' screen_has -E '^ +1 .*\[x\] +- .* 0$'
 after '... and next the goals that fit a broker' '< Move leaders off >' Right
 after 'on an empty broker: a balance' '< Balance the cluster >' 3 G R
-after 'a retired broker stays empty' 'the goal is already met' Down Down Down Down Space
+after 'a retired broker stays empty' 'no data to copy' Down Down Down Down Space
 console
 after 'on a log dir: to free it' '< Free a log dir >' 6 R
 go_down_to Amount

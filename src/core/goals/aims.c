@@ -9,6 +9,10 @@ static const double MOVE_PRICE = 0.1;
 static const double LEADER_PRICE = 0.02;
 /* A node that is just outside its band is still uneven. That counts as this part of a share. */
 static const double STEP_PER_SHARE = 0.002;
+/* The units of a leader, while replicas are placed, and of any large topic's replica. */
+static const double LEADER_UNIT = 0.5;
+static const double LARGE_UNIT = 10;
+static const double ALMOST_ONE = 0.999; /* rounds up, in spite of rounding errors */
 /* Gives a selected topic about the slope that the bytes have in a plain balance. */
 static const double SELECTED_URGENCY = 10;
 
@@ -116,7 +120,7 @@ static struct score_row *add_row(struct aims *am, enum measure measure, struct p
 /* A copy that takes a leader's place may have to lead, so its node should need leaders. */
 static struct score_row *add_leader_row(struct aims *am, enum measure measure, struct parts parts)
 {
-	struct score_row *row = score_add_row(am->sc, measure, am->pm->n_nodes, 0.5);
+	struct score_row *row = score_add_row(am->sc, measure, am->pm->n_nodes, LEADER_UNIT);
 	int64_t total = 0;
 
 	for (const struct part *part = parts.first; part < parts.end; part++) {
@@ -161,7 +165,7 @@ static void aim_at_totals(struct aims *am)
 	if (am->pm->has_dirs_as_nodes) {
 		sc->of[MEASURE_TOPIC] =
 			add_row(am, MEASURE_TOPIC, all, BY_COUNT_IF_LARGE, MEASURE_TOPIC);
-		sc->of[MEASURE_TOPIC]->unit = 10;
+		sc->of[MEASURE_TOPIC]->unit = LARGE_UNIT;
 	} else if (!sc->is_balance) {
 		sc->of[MEASURE_LEADERS] = add_leader_row(am, MEASURE_LEADERS, all);
 		row_release(sc->of[MEASURE_LEADERS]);
@@ -358,7 +362,7 @@ static void keep_replicas_to_lead(
 		double enough = MIN(am->ideals[i], tally->ideal);
 
 		if (n_unled > 0 && lack > 0) {
-			int64_t more = (int64_t)((double)n_unled * lack / all_lacks + 0.999);
+			int64_t more = (int64_t)((double)n_unled * lack / all_lacks + ALMOST_ONE);
 
 			wanted += (double)more;
 			n_unled -= more;

@@ -247,7 +247,7 @@ static void report_no_entries(struct goal_context *gc)
 			"The plan is empty. See the warnings.");
 	else
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "Nothing to do: %s.",
-			gc->was_uneven ? "kafops found no change that is worth its price"
+			gc->was_uneven ? "kafops found no change that would help enough"
 				       : "the goal is already met");
 }
 

@@ -43,6 +43,7 @@ static enum plan_reason what_is_evened(const struct goal_context *gc, const stru
 	case MEASURE_REPLICAS:
 		return REASON_EVEN_COUNTS;
 	case MEASURE_LEADERS:
+	case MEASURE_COORDINATORS:
 		return REASON_EVEN_LEADERS;
 	default:
 		return REASON_AS_GOOD;

@@ -130,7 +130,7 @@ static double row_distance(const struct score_row *row)
 	double distance = 0;
 
 	for (const struct score_tally *tally = row->v; tally < row->v + row->n; tally++)
-		distance += (double)band_distance(tally->band, tally->value);
+		distance += (double)band_distance(tally->band, MAX(tally->value, 0));
 	return distance * row->unit * row->urgency;
 }
 

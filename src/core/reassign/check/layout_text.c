@@ -197,8 +197,8 @@ static void put_goal_cause(struct strbuf *out, const struct plan_layout *lay)
 		return;
 	} else {
 		strbuf_printf(out,
-			" kafops found no closer plan at the price that even bytes need. A lower "
-			"%s allows more copies.",
+			" kafops found no closer plan that copies only about as much as even bytes "
+			"need. A lower %s allows more copies.",
 			term(lay, "--tolerance", "tolerance"));
 		return;
 	}
