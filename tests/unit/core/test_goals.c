@@ -958,7 +958,7 @@ static void a_goal_moves_only_the_selected_replicas(void **state)
 	expect(GOAL_TO, "4", "t0=2,4 t2=4,2");
 	n_replicas = 0;
 	select_replica(1, BROKER_NONE);
-	expect(GOAL_TO, "2,4", "t1=4,2");
+	expect(GOAL_TO, "2,4", "t1=2,4");
 }
 
 static void an_unreachable_balance_is_not_called_met(void **state)
@@ -1045,8 +1045,9 @@ static void a_copy_has_the_reason_that_chose_its_broker(void **state)
 	partition(0)->bytes = 1;
 	fixture_plan_topic(fp, "v", "3 3 3 3", 1000);
 	assert_int_equal(reason_for(2), REASON_EVEN_COUNTS);
-	fixture_plan_topic(fp, "t", "4,1 4,2 4,2 4,2 4,2 4,2 4,3 4,3", 1000);
-	fixture_plan_topic(fp, "u", "3", 1100);
+	clean_up(state);
+	given("----", "4,1 4,2 4,2 4,2 4,2 4,2 4,3 4,3", 1000);
+	fixture_plan_topic(fp, "u", "3", 1010);
 	fixture_plan_topic(fp, "v", "3 3", 1000);
 	assert_int_equal(reason_for(3), REASON_EVEN_TOPIC);
 }

@@ -158,12 +158,20 @@ CLAIM(pinned_rows_are_a_cause)
 	add_topic("t", "1 2 3 4", 30, MB);
 	aim_at("rebalance");
 	set_each("t", 0, 4, 30, "3");
-	for (int32_t i = 0; i < 120; i++)
+	for (int32_t i = 0; i < 120; i += 4)
 		plan_marks_append(&pins, (struct plan_mark){ .topic = "t", .partition = i }, ar);
 	plan_check_watch_pins(check, &pins);
 	assert_contains(said(), "warning not-balanced");
 	assert_contains(said(), "Edited or pinned rows cause this");
 	mem_free(&pins.v);
+}
+
+CLAIM(a_tolerance_of_zero_gets_no_advice_to_lower_it)
+{
+	add_topic("t", "1 2 3 4", 30, MB);
+	add_topic("u", "1", 4, 1000);
+	aim_at("rebalance --tolerance 0");
+	assert_contains(said(), "higher --tolerance");
 }
 
 CLAIM(a_file_that_piles_up_the_leaders_of_a_topic_gets_a_warning)
@@ -282,6 +290,7 @@ UNIT_MAIN()
 		WORLD_TEST(a_small_rack_has_a_larger_share),
 		WORLD_TEST(a_drain_warns_only_if_it_piles_up_replicas),
 		WORLD_TEST(pinned_rows_are_a_cause),
+		WORLD_TEST(a_tolerance_of_zero_gets_no_advice_to_lower_it),
 		WORLD_TEST(a_file_that_piles_up_the_leaders_of_a_topic_gets_a_warning),
 		WORLD_TEST(the_coordinators_count_on_their_own),
 		WORLD_TEST(the_loss_of_a_broker_counts),

@@ -327,6 +327,9 @@ static struct uneven_cause choose_cause(const struct cause_search *se)
 	enum obstacle heaviest = OBSTACLE_NONE;
 	int64_t sum = se->weights[OBSTACLE_NONE];
 
+	/* Other partitions could make up for the edits, but an edit plans nothing again. */
+	if (se->weights[OBSTACLE_PINNED] >= se->needed)
+		return se->examples[OBSTACLE_PINNED];
 	if (sum >= se->needed) {
 		bool exceeds_budget = goal && goal->max_bytes > 0 &&
 			se->gauge->measure == MEASURE_BYTES &&
@@ -363,8 +366,15 @@ static struct uneven_cause cause_of(
 		return giant;
 	if (lay->goal && lay->goal->excluded_topics)
 		se.excluded = pattern_new(lay->goal->excluded_topics, NULL);
-	for (size_t i = 0; i < lay->n_topics && se.weights[OBSTACLE_NONE] < se.needed; i++)
-		add_topic(&se, &lay->topics[i]);
+	bool has_pins = pins && pins->n > 0;
+
+	for (size_t i = 0; i < lay->n_topics; i++) {
+		const struct layout_topic *topic = &lay->topics[i];
+		bool has_enough = se.weights[OBSTACLE_NONE] >= se.needed;
+
+		if (!has_enough || (has_pins && plan_marks_have_topic(pins, topic->name)))
+			add_topic(&se, topic);
+	}
 	pattern_free(&se.excluded);
 	return choose_cause(&se);
 }

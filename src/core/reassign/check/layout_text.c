@@ -195,6 +195,12 @@ static void put_goal_cause(struct strbuf *out, const struct plan_layout *lay)
 			" kafops found no order that evens out this and the other measures of "
 			"leaders at once. Edit the order if this one matters most.");
 		return;
+	} else if (gauge->measure == MEASURE_BYTES || goal->tolerance == 0) {
+		strbuf_printf(out,
+			" kafops found no closer plan, because only whole replicas can move. A "
+			"higher %s accepts this.",
+			term(lay, "--tolerance", "tolerance"));
+		return;
 	} else {
 		strbuf_printf(out,
 			" kafops found no closer plan that copies only about as much as even bytes "
