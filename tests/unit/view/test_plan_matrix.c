@@ -321,7 +321,7 @@ static void a_drain_is_edited_without_racks_and_sizes(void **state)
 	review();
 	assert_has(shown(&goal_page), "BROKER  EMPTY");
 	matrix_cursor_go(&form.cursor, form.ed, a0, false);
-	assert_has(shown(&plan_bars), "  chosen: evens counts");
+	assert_has(shown(&plan_bars), "  chosen: as good as others");
 	assert_null(plan_cell_next_dir(form.ed, a0, form.cursor.broker));
 	plan_cells_add(form.ed, row_a0, 3);
 	commit();
