@@ -15,5 +15,7 @@ bool batch_request_configs_early(struct batch_job *job);
  */
 void batch_read_command_configs(struct batch_job *job);
 void batch_read_plan_configs(struct batch_job *job, const struct plan *plan);
+/* Before a balance, which leaves out the partitions that a move would stop. */
+void batch_read_balance_configs(struct batch_job *job);
 
 #endif

@@ -211,6 +211,18 @@ void batch_read_command_configs(struct batch_job *job)
 		batch_read_plan_configs(job, job->plan->plan);
 }
 
+static bool may_stop_in_a_move(struct batch_job *job, const struct topic *tp)
+{
+	return tp->n_parts > 0 && batch_wants_name(job, tp) &&
+		kafka_caps_min_isr(job->cl, tp->parts[0].leader) != KNOW_ABSENT;
+}
+
+void batch_read_balance_configs(struct batch_job *job)
+{
+	if (job->world.ss && session_polls_configs(job->world.ss))
+		read_selected(job, may_stop_in_a_move, true);
+}
+
 void batch_read_plan_configs(struct batch_job *job, const struct plan *plan)
 {
 	size_t n;

@@ -255,6 +255,8 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		select_topics(&rq->topics, job);
 	if (job->pattern && (!job->has_match || job->has_given_up))
 		return false;
+	if (rq->has_goal && (rq->goal.kind == GOAL_ADD || rq->goal.kind == GOAL_REBALANCE))
+		batch_read_balance_configs(job);
 	if (!read_traffic(rq, job))
 		return false;
 	rq->facts = (struct plan_facts){ .cl = job->cl,

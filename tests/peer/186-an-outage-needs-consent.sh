@@ -58,4 +58,16 @@ ok 'the confirmation repeats the outage' wait_text 'OUTAGE'
 answer 1
 ok 'the run starts' poll has_requests 'reassign\b' 1
 is '... and stores the pattern' "$(jq -r .accept "$XDG_STATE_HOME"/kafops/runs/*/plan-*[0-9].json)" t0
+
+brokers_with '{
+    brokers: {"1": {}, "2": {}, "3": {}}, apis: {fetch: [0, 16]}, topic_defaults: {"min.insync.replicas": "2"},
+    settings: {"min.insync.replicas": {value: "2"}},
+    topics: {
+        single: {partitions: ([range(6) | {"\(.)": {replicas: [. % 2 + 1], size: 1000}}] | add)},
+        double: {partitions: ([range(6) | {"\(.)": {replicas: [1, 2], size: 1000}}] | add)}
+    }
+}'
+is 'a balance leaves out the partitions that its check would refuse' \
+    "$(answer_of '[.items[].topic] | unique' plan --add 3)" '0 ["double"]'
+ok '... and says so' warns 'copies none of 6 partitions'
 done_testing

@@ -9,9 +9,8 @@ static const double MOVE_PRICE = 0.1;
 static const double LEADER_PRICE = 0.02;
 /* A node that is just outside its band is still uneven. That counts as this part of a share. */
 static const double STEP_PER_SHARE = 0.002;
-/* The units of a leader, while replicas are placed, and of any large topic's replica. */
+/* The unit of a leader, while replicas are placed. */
 static const double LEADER_UNIT = 0.5;
-static const double LARGE_UNIT = 10;
 static const double ALMOST_ONE = 0.999; /* rounds up, in spite of rounding errors */
 /* Gives a selected topic about the slope that the bytes have in a plain balance. */
 static const double SELECTED_URGENCY = 10;
@@ -137,6 +136,24 @@ static struct score_row *add_leader_row(struct aims *am, enum measure measure, s
 
 /* ---- the totals ---- */
 
+static double size_of(const struct aims *am, const struct part *part)
+{
+	return (double)part->weight * am->per_weight + MOVE_PRICE;
+}
+
+static double mean_large_size(const struct aims *am)
+{
+	const struct placement *pm = am->pm;
+	double sum = 0;
+	int64_t n = 0;
+
+	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		sum += part->is_of_large_topic ? size_of(am, part) : 0;
+		n += part->is_of_large_topic;
+	}
+	return sum / (double)MAX(n, 1);
+}
+
 static void aim_at_bytes(struct aims *am)
 {
 	struct score_row *row =
@@ -165,7 +182,7 @@ static void aim_at_totals(struct aims *am)
 	if (am->pm->has_dirs_as_nodes) {
 		sc->of[MEASURE_TOPIC] =
 			add_row(am, MEASURE_TOPIC, all, BY_COUNT_IF_LARGE, MEASURE_TOPIC);
-		sc->of[MEASURE_TOPIC]->unit = LARGE_UNIT;
+		sc->of[MEASURE_TOPIC]->unit = mean_large_size(am);
 	} else if (!sc->is_balance) {
 		sc->of[MEASURE_LEADERS] = add_leader_row(am, MEASURE_LEADERS, all);
 		row_release(sc->of[MEASURE_LEADERS]);
@@ -261,11 +278,6 @@ static bool has_several_dirs(const struct placement *pm)
 }
 
 /* ---- topics ---- */
-
-static double size_of(const struct aims *am, const struct part *part)
-{
-	return (double)part->weight * am->per_weight + MOVE_PRICE;
-}
 
 static double mean_size(const struct aims *am, struct parts topic)
 {

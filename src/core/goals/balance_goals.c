@@ -73,6 +73,19 @@ void goal_spread_leaders(struct goal_context *gc)
 
 /* ---- replicas ---- */
 
+/* Until the console has read a topic's config, the leader's default is the best guess. */
+static bool is_fragile(const struct cluster *cl, const struct part *part)
+{
+	const struct partition *pt = part->pt;
+
+	if (part->tp->config_fact.know != KNOW_UNKNOWN)
+		return health_move_stops(cl, part->tp, pt, 1);
+	const struct broker *leader = cluster_broker_find(cl, pt->leader);
+
+	return leader && leader->min_isr > pt->n_replicas &&
+		kafka_caps_min_isr(cl, pt->leader) == KNOW_PRESENT;
+}
+
 /* The check would refuse their moves, which stop the clients. A new order is harmless. */
 static void leave_out_fragile(struct goal_context *gc)
 {
@@ -81,7 +94,7 @@ static void leave_out_fragile(struct goal_context *gc)
 	size_t n = 0;
 
 	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++) {
-		if (part->is_fixed || !health_move_stops(gc->cl, part->tp, part->pt, 1) ||
+		if (part->is_fixed || !is_fragile(gc->cl, part) ||
 			pattern_matches(accepted, part->tp->name))
 			continue;
 		part->keeps_nodes = true;

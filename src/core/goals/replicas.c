@@ -8,6 +8,8 @@
 static const double LEAST_GAIN = 0.005;
 /* What a balance may copy of all data for another measure than the bytes. */
 static const double REPAIR_PRICE = 0.005;
+/* The part of the pull that stays when only one measure counts. */
+static const double TIE_PULL = 0.1;
 /* Logs grow during the run, so the bytes avoid this part of the tolerance if that is cheap. */
 static const double MARGIN = 0.1;
 
@@ -152,61 +154,74 @@ static bool has_gained_bytes(const struct score *sc, double before)
 	return after == 0 || before - after > least;
 }
 
-/* Aims only at the bytes, and makes no selected topic less even. Returns the distance of the bytes
- * from their bands before its copies, or 0 without copies. */
-static double even_out_bytes(struct placement *pm)
+/* The other measures only decide ties. */
+static void aim_only_at(struct score *sc, enum measure measure)
 {
-	struct score sc;
-
-	aims_init_score(&sc, pm, true);
-	for (struct score_row *row = sc.rows; row; row = row->next)
-		if (row->measure == MEASURE_TOPIC && pm->evens_each_topic)
-			row_hold(row);
-		else if (row->measure != MEASURE_BYTES)
-			row_release(row);
-	double before = score_distance(&sc, MEASURE_BYTES);
-	bool has_gained = false;
-
-	if (before > 0) {
-		search_lower_score(&sc);
-		has_gained = has_gained_bytes(&sc, before);
-		keep_or_undo(&sc, has_gained);
-	}
-	score_fini(&sc);
-	return has_gained ? before : 0;
+	release_all_but(sc, measure);
+	sc->pull *= TIE_PULL;
 }
 
-/*
- * Aims at all measures again, at about the price of the present copies. Even bytes stay even. Bytes
- * that can't get even are no reason to heap small replicas on one node.
- */
-static void even_out_at_true_price(struct placement *pm, double first_distance)
+/* Returns the weight that the bytes alone need. Keeps those copies only if the bytes get even. */
+static double find_true_price(struct placement *pm)
 {
 	struct score sc;
 	double copied = 0;
 
 	aims_init_score(&sc, pm, true);
-	for (struct score_piece *piece = sc.pieces; piece < sc.pieces + sc.n_pieces; piece++) {
-		piece->start = (struct spot){ .node = piece->home, .disk = piece->re->old_disk };
+	aim_only_at(&sc, MEASURE_BYTES);
+	search_lower_score(&sc);
+	for (const struct score_piece *piece = sc.pieces; piece < sc.pieces + sc.n_pieces; piece++)
 		if (piece->at.node != piece->home)
 			copied += (double)piece->part->weight;
-	}
-	limit_price(&sc, MEASURE_COPIED, sc.of[MEASURE_BYTES], copied);
-	score_insist(&sc, MEASURE_COPIED);
-	if (score_distance(&sc, MEASURE_BYTES) == 0)
-		score_insist(&sc, MEASURE_BYTES);
-	search_lower_score(&sc);
-	keep_or_undo(&sc, has_gained_bytes(&sc, first_distance));
+	keep_or_undo(&sc, score_distance(&sc, MEASURE_BYTES) == 0);
 	score_fini(&sc);
+	return copied;
+}
+
+/*
+ * Aims at all measures again, at about that price. Even bytes stay even. Bytes that can't get even
+ * are no reason to heap small replicas on one node.
+ */
+static void even_out_at_price(struct placement *pm, double price)
+{
+	struct score sc;
+
+	if (price == 0)
+		return;
+	aims_init_score(&sc, pm, true);
+	double before = score_distance(&sc, MEASURE_BYTES);
+
+	limit_price(&sc, MEASURE_COPIED, sc.of[MEASURE_BYTES], price);
+	score_insist(&sc, MEASURE_COPIED);
+	if (before == 0)
+		score_insist(&sc, MEASURE_BYTES);
+	/* Their limit follows each plan's result, so it would leave more to do for the next plan.
+	 */
+	for (struct score_row *row = sc.rows; row; row = row->next)
+		if (row->measure == MEASURE_DIR_BYTES && before > 0)
+			row_release(row);
+	search_lower_score(&sc);
+	keep_or_undo(&sc, has_gained_bytes(&sc, before));
+	score_fini(&sc);
+}
+
+static bool has_empty_node(const struct placement *pm)
+{
+	for (const struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
+		if (node->is_up && node->n_replicas == 0)
+			return true;
+	return false;
 }
 
 /*
  * Brings one more measure inside its limit, if the allowance is enough and no other measure gets
  * worse. Returns the rest of the allowance. This also follows a search for the bytes, or else
- * planning again after the run would find more to do.
+ * planning again after the run would find more to do. A new node gets its replicas even if they
+ * aren't enough.
  */
 static int64_t repair(struct placement *pm, enum measure measure, int64_t allowance)
 {
+	bool takes_any_gain = measure == MEASURE_REPLICAS && has_empty_node(pm);
 	int64_t withheld = MAX(pm->budget - allowance, 0);
 	struct score sc;
 
@@ -217,7 +232,7 @@ static int64_t repair(struct placement *pm, enum measure measure, int64_t allowa
 			if (row->measure != measure)
 				row_hold(row);
 		search_lower_score(&sc);
-		keep_or_undo(&sc, score_count_uneven(&sc) == 0);
+		keep_or_undo(&sc, takes_any_gain || score_count_uneven(&sc) == 0);
 	}
 	allowance = pm->budget;
 	pm->budget += withheld;
@@ -230,7 +245,7 @@ static struct uneven_topics even_out_topics(struct placement *pm)
 	struct score sc;
 
 	aims_init_score(&sc, pm, true);
-	release_all_but(&sc, MEASURE_TOPIC);
+	aim_only_at(&sc, MEASURE_TOPIC);
 	double before = score_distance(&sc, MEASURE_TOPIC);
 
 	if (before > 0) {
@@ -243,6 +258,25 @@ static struct uneven_topics even_out_topics(struct placement *pm)
 	return uneven;
 }
 
+static void even_out_totals_after_topics(struct placement *pm)
+{
+	struct score sc;
+
+	aims_init_score(&sc, pm, true);
+	for (struct score_row *row = sc.rows; row; row = row->next)
+		if (row->measure == MEASURE_TOPIC)
+			row_hold(row);
+		else if (row->measure != MEASURE_BYTES)
+			row_release(row);
+	double before = score_distance(&sc, MEASURE_BYTES);
+
+	if (before > 0) {
+		search_lower_score(&sc);
+		keep_or_undo(&sc, has_gained_bytes(&sc, before));
+	}
+	score_fini(&sc);
+}
+
 struct uneven_topics balance_replicas(struct placement *pm)
 {
 	struct uneven_topics uneven = { 0 };
@@ -250,20 +284,16 @@ struct uneven_topics balance_replicas(struct placement *pm)
 
 	if (pm->evens_each_topic) {
 		uneven = even_out_topics(pm);
-		even_out_bytes(pm);
+		even_out_totals_after_topics(pm);
 		return uneven;
 	}
 	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		all_bytes += (double)part->bytes * part->n;
 	int64_t allowance = (int64_t)(all_bytes * REPAIR_PRICE);
 
-	if (!even_out_all(pm)) {
-		/* Large replicas and full disks raise the price, or put the band out of reach. */
-		double first_distance = even_out_bytes(pm);
-
-		if (first_distance > 0)
-			even_out_at_true_price(pm, first_distance);
-	}
+	/* Large replicas and full disks raise the price, or put the band out of reach. */
+	if (!even_out_all(pm))
+		even_out_at_price(pm, find_true_price(pm));
 	allowance = repair(pm, MEASURE_REPLICAS, allowance);
 	repair(pm, MEASURE_TOPIC, allowance);
 	return uneven;

@@ -112,7 +112,7 @@ static bool is_surplus(const struct score_piece *piece)
 static double allowed_loss(struct search *se, const struct score_piece *piece)
 {
 	double chance = random_part(se);
-	double heat = se->heat > 0 && is_surplus(piece) ? SURPLUS_HEAT : se->heat;
+	double heat = se->heat > 0 && is_surplus(piece) ? MAX(se->heat, SURPLUS_HEAT) : se->heat;
 
 	return heat * piece->size * chance * chance;
 }
@@ -289,13 +289,13 @@ static void place_greedily(struct search *se)
 			put(se, piece, piece->at);
 }
 
-static void run_cycle(struct search *se, size_t n_steps)
+static void run_cycle(struct search *se, size_t n_steps, double heat)
 {
 	for (int stage = 0; stage < STAGES; stage++) {
 		double progress = MIN((double)stage / (STAGES - COLD_STAGES), 1);
 
 		score_press(se->sc, progress);
-		se->heat = HEAT * (1 - progress);
+		se->heat = heat * (1 - progress);
 		for (size_t i = 0; i < n_steps / STAGES; i++)
 			step(se);
 	}
@@ -318,11 +318,19 @@ struct effort {
 	size_t per_piece; /* in one cycle */
 	size_t extra;     /* in one cycle, but at most 200 for each piece */
 	size_t least;     /* in all, so that a few pieces get several cycles */
+	size_t n_heats;   /* each cycle has twice the heat of the last, in series of this length */
 };
 
-/* Pieces that have lost their places start from a greedy choice, which is nearly the result. */
-static const struct effort balancing = { .per_piece = 4, .extra = 80000, .least = 50000 };
-static const struct effort placing = { .per_piece = 3, .extra = 2000, .least = 2000 };
+/*
+ * Pieces that have lost their places start from a greedy choice, which is nearly the result. Only
+ * tight disks need more cycles, and enough heat to leave the even layouts that don't fit.
+ */
+static const struct effort balancing = {
+	.per_piece = 4, .extra = 80000, .least = 50000, .n_heats = 4
+};
+static const struct effort placing = {
+	.per_piece = 3, .extra = 2000, .least = 2000, .n_heats = 13
+};
 
 static bool is_satisfied(const struct search *se)
 {
@@ -342,7 +350,7 @@ static void run_cycles(struct search *se)
 	size_t n_wanted = MAX((1 + RETRIES) * n_steps, RETRY_STEPS);
 
 	for (size_t cycle = 0; cycle < CYCLES_MAX && cycle * n_steps < n_wanted; cycle++) {
-		run_cycle(se, n_steps);
+		run_cycle(se, n_steps, HEAT * (1 << cycle % effort->n_heats));
 		keep_if_best(se);
 		if (is_satisfied(se))
 			n_wanted = effort->least;

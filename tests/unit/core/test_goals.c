@@ -255,6 +255,28 @@ static void tight_disks_are_packed_where_largest_first_fails(void **state)
 	assert_non_null(strstr(plan->findings[0].text, "more than 85 % full"));
 }
 
+static void the_only_packing_may_be_an_uneven_one(void **state)
+{
+	static const int64_t sizes[] = { 41, 3, 3, 37, 7, 55, 37, 110, 171, 290 };
+	static const int64_t rooms[] = { 45, 92, 58 };
+
+	given("----", "1 1 1 1 1 1 1 2 3 4", 1);
+	for (int i = 0; i < 10; i++)
+		partition(i)->bytes = sizes[i] * 8500;
+	for (int i = 0; i < 3; i++)
+		fixture_plan_broker(fp, i + 2)->volume[0] = (sizes[7 + i] + rooms[i]) * 10000;
+	make(GOAL_DRAIN, "1");
+	assert_int_equal(plan->n_findings, 0);
+}
+
+static void a_new_broker_gets_small_replicas_if_no_others_may_move(void **state)
+{
+	given("---", "1,2 2,1 1,2 2,1", 1);
+	fixture_plan_topic(fp, "u", "1,2 2,1 1,2 2,1 1,2 2,1 1,2 2,1", 1000000);
+	make(GOAL_ADD, "3 --exclude-topic u");
+	assert_int_equal(entries_with(3, 2), 4);
+}
+
 static void a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes(void **state)
 {
 	(void)state;
@@ -1086,6 +1108,8 @@ UNIT_MAIN()
 		TEST(replicas_are_counted_if_a_broker_reports_no_sizes),
 		TEST(a_dir_that_reports_an_error_is_not_called_full),
 		TEST(tight_disks_are_packed_where_largest_first_fails),
+		TEST(the_only_packing_may_be_an_uneven_one),
+		TEST(a_new_broker_gets_small_replicas_if_no_others_may_move),
 		TEST(a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes),
 		TEST(a_long_topic_name_gets_no_dir),
 		TEST(a_drain_reports_all_that_it_leaves_out),

@@ -385,8 +385,12 @@ struct uneven_cause layout_cause(const struct plan_layout *lay, const struct pla
 	struct uneven_cause cause = cause_of(lay, &lay->worst, pins);
 	bool has_uneven_bytes = lay->is_balance && lay->uneven & 1U << MEASURE_BYTES;
 
-	if (cause.obstacle == OBSTACLE_NONE && has_uneven_bytes &&
-		lay->worst.gauge.measure < MEASURE_SENT)
-		return cause_of(lay, &lay->worst_bytes, pins);
+	if (!has_uneven_bytes || lay->worst.gauge.measure == MEASURE_BYTES ||
+		lay->worst.gauge.measure >= MEASURE_SENT)
+		return cause;
+	struct uneven_cause of_bytes = cause_of(lay, &lay->worst_bytes, pins);
+
+	if (cause.obstacle == OBSTACLE_NONE || of_bytes.obstacle == OBSTACLE_GIANT)
+		return of_bytes;
 	return cause;
 }

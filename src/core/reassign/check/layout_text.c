@@ -248,8 +248,9 @@ static void put_no_replica(struct strbuf *out, const struct plan_layout *lay)
 	}
 	if (it->gauge.measure == MEASURE_FAILOVER) {
 		strbuf_put(out,
-			" The partitions that these two brokers share have no third replica. A "
-			"higher replication factor would help.");
+			" These partitions have no third replica, and kafops changes no leader "
+			"only "
+			"for this. Reverse some of their lists, or raise the replication factor.");
 		return;
 	}
 	if (it->is_high)
