@@ -166,6 +166,9 @@ static void aim_at_bytes(struct aims *am)
 		/* The tolerance is no reason to fill a small disk further. */
 		if (am->nodes[i].is_stopped && row->v[i].value <= share)
 			row->v[i].band.high = share;
+		/* Only a balance must fill a light node. Otherwise the pull is enough. */
+		if (!am->sc->is_balance)
+			row->v[i].band.low = 0;
 	}
 	am->sc->of[MEASURE_BYTES] = row;
 }

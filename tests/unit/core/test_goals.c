@@ -277,6 +277,15 @@ static void a_new_broker_gets_small_replicas_if_no_others_may_move(void **state)
 	assert_int_equal(entries_with(3, 2), 4);
 }
 
+static void a_drain_heaps_no_small_replicas_on_a_light_broker(void **state)
+{
+	given("----", "1 1 1 1 1 1 1 1 1 1 1 1", 100);
+	fixture_plan_topic(fp, "u", "2 2 2 2 2 2 3 3 3 3 3 3", 1000);
+	fixture_plan_topic(fp, "v", "4 4 4 4 4 4", 500);
+	make(GOAL_DRAIN, "1");
+	assert_in_range(entries_with(4, 1), 4, 5);
+}
+
 static void a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes(void **state)
 {
 	(void)state;
@@ -1069,7 +1078,7 @@ static void a_copy_has_the_reason_that_chose_its_broker(void **state)
 	assert_int_equal(reason_for(2), REASON_EVEN_COUNTS);
 	clean_up(state);
 	given("----", "4,1 4,2 4,2 4,2 4,2 4,2 4,3 4,3", 1000);
-	fixture_plan_topic(fp, "u", "3", 1010);
+	fixture_plan_topic(fp, "u", "3", 1000);
 	fixture_plan_topic(fp, "v", "3 3", 1000);
 	assert_int_equal(reason_for(3), REASON_EVEN_TOPIC);
 }
@@ -1110,6 +1119,7 @@ UNIT_MAIN()
 		TEST(tight_disks_are_packed_where_largest_first_fails),
 		TEST(the_only_packing_may_be_an_uneven_one),
 		TEST(a_new_broker_gets_small_replicas_if_no_others_may_move),
+		TEST(a_drain_heaps_no_small_replicas_on_a_light_broker),
 		TEST(a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes),
 		TEST(a_long_topic_name_gets_no_dir),
 		TEST(a_drain_reports_all_that_it_leaves_out),
