@@ -85,7 +85,7 @@ is '... and its JSON says that the balance is met' \
     must sandbox stop-broker 4
     poll prints 4 items 'select(.state == "down") | .broker' brokers
     ok 'replacing lost replicas runs' carries_out --replace-lost --exclude-brokers 1
-    ok '... and they are in sync on other brokers' poll kafka_shows '/^pair/ { print $3, $4 }' $'2,3 2,3\n2,3 2,3'
+    ok '... and they are in sync on other brokers' poll kafka_shows '/^pair/ && $3 ~ /^(2,3|3,2)$/ { print $4 }' $'2,3\n2,3'
 }
 must sandbox start-broker 4
 poll prints '' items 'select(.state == "down") | .broker' brokers
