@@ -41,6 +41,7 @@ ok "the image's user deletes a topic" exits_with 0 delete --topic old "${change[
     --expect-count 1 --expect-cluster="$(kraft_cluster_name)" --wait --for 60s
 ok '... and kafka-topics agrees' poll prints $'clicks\norders' sandbox kafka topics --list
 
+planned=$(planned_partitions --drain 1)
 must batch plan --drain 1 --output-file /state/plan.json
 drive --reassignment-json-file /state/plan.json --expect-partitions 3 --throttle 10KiB
 ok 'a run moves the empty partitions, and the throttle holds the full one' poll prints 'running 2' run_progress
@@ -53,7 +54,7 @@ container_replace second
 mount_files
 ok 'a second copy with the same volume resumes the run to its end' \
     exits_with 0 reassign --resume drain-1 --throttle 1GB "${change[@]}"
-ok '... with the planned replicas' poll partitions_are "$(printf '%s\n' clicks-{0,1}' 2 2,3' 'orders-0 3 3,2')"
+ok '... with the planned replicas' poll partitions_are "$planned"
 ok '... and no throttle remains' poll prints '' kafka_throttles
 ok 'it also undoes the run' exits_with 0 reassign --undo drain-1 --throttle 1GB "${change[@]}"
 ok '... as kafka-topics shows' poll partitions_are "$(printf '%s\n' clicks-{0,1}' 1 1,3' 'orders-0 1 1,2')"

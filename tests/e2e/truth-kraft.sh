@@ -96,7 +96,10 @@ drained_clicks=(clicks-{0,1}' 2 2,3')
 # start_drain: drains broker 1, until only the throttled copy of orders remains. Sets $run.
 start_drain()
 {
-    must batch plan --drain 1 --output-file "$scratch/plan.json"
+    must batch plan --drain 1 --output-file "$scratch/drain.json"
+    # The new replicas lead, whatever the goal has chosen.
+    jq '.partitions |= map(if .replicas[0] == .from[1] then (.replicas, .log_dirs) |= reverse else . end)' \
+        "$scratch/drain.json" >"$scratch/plan.json"
     drive --reassignment-json-file "$scratch/plan.json" --expect-partitions 3 --throttle 10KiB
     ok 'the empty partitions move, and the throttle holds the full one' \
         poll partitions_differ "${drained_clicks[@]}" 'orders-0 1 3,2,1 1,2'
