@@ -282,13 +282,18 @@ static bool has_several_dirs(const struct placement *pm)
 
 /* ---- topics ---- */
 
-static double mean_size(const struct aims *am, struct parts topic)
+static double mean_weight(struct parts topic)
 {
 	double sum = 0;
 
 	for (const struct part *part = topic.first; part < topic.end; part++)
-		sum += size_of(am, part);
+		sum += (double)part->weight;
 	return sum / (double)(topic.end - topic.first);
+}
+
+static double mean_size(const struct aims *am, struct parts topic)
+{
+	return mean_weight(topic) * am->per_weight + MOVE_PRICE;
 }
 
 /*
@@ -329,8 +334,12 @@ static struct score_row *add_selected_row(struct aims *am, struct parts topic, e
 	struct score_row *row = add_row(am, MEASURE_TOPIC, topic, by, MEASURE_BYTES);
 
 	row->urgency = SELECTED_URGENCY;
-	if (by != BY_WEIGHT)
-		row->unit = by == BY_COUNT ? mean_size(am, topic) : MOVE_PRICE;
+	row->unit = by == BY_COUNT_IF_EMPTY ? MOVE_PRICE : mean_size(am, topic);
+	if (by == BY_WEIGHT) {
+		/* A small topic is worth its moves too. */
+		row->unit /= mean_weight(topic);
+		row->step = row_mean_ideal(row) * STEP_PER_SHARE;
+	}
 	if (by != BY_COUNT_IF_EMPTY)
 		row->topic = topic.first->tp;
 	return row;

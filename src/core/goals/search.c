@@ -183,11 +183,11 @@ static struct score_piece *pick_away(struct search *se)
 	return &se->sc->pieces[random_below(se, se->sc->n_pieces)];
 }
 
-/* The largest pieces are few, and decide much. */
+/* The largest pieces are few, and decide much, unless each topic counts. */
 static struct score_piece *pick_large(struct search *se)
 {
 	double part = random_part(se);
-	double place = part * part * part * part;
+	double place = se->sc->pm->evens_each_topic ? part : part * part * part * part;
 
 	return &se->sc->pieces[(size_t)(place * (double)se->sc->n_pieces)];
 }
@@ -278,6 +278,17 @@ static int largest_first(const void *a, const void *b)
 	return (x->re > y->re) - (x->re < y->re);
 }
 
+/* Neighbours are then of one topic, so they can swap without making it uneven. */
+static int by_topic(const void *a, const void *b)
+{
+	const struct score_piece *x = a;
+	const struct score_piece *y = b;
+
+	if (x->part->tp != y->part->tp)
+		return x->part < y->part ? -1 : 1;
+	return largest_first(a, b);
+}
+
 static void place_greedily(struct search *se)
 {
 	struct score *sc = se->sc;
@@ -343,12 +354,13 @@ static bool is_satisfied(const struct search *se)
 
 static void run_cycles(struct search *se)
 {
-	enum { RETRIES = 2, RETRY_STEPS = 400000, CYCLES_MAX = 100 };
+	enum { RETRIES = 2, RETRY_STEPS = 400000, STEPS_MAX = 4000000, CYCLES_MAX = 100 };
 	const struct effort *effort = se->sc->is_balance ? &balancing : &placing;
 	size_t n = se->sc->n_pieces;
 	size_t n_steps = effort->per_piece * n + MIN(200 * n, effort->extra);
 	size_t n_wanted = MAX((1 + RETRIES) * n_steps, RETRY_STEPS);
 
+	n_wanted = MIN(n_wanted, STEPS_MAX);
 	for (size_t cycle = 0; cycle < CYCLES_MAX && cycle * n_steps < n_wanted; cycle++) {
 		run_cycle(se, n_steps, HEAT * (1 << cycle % effort->n_heats));
 		keep_if_best(se);
@@ -364,7 +376,8 @@ void search_lower_score(struct score *sc)
 	sc->pm->was_uneven |= sc->is_balance;
 	if (sc->n_pieces == 0)
 		return;
-	qsort(sc->pieces, sc->n_pieces, sizeof(*sc->pieces), largest_first);
+	qsort(sc->pieces, sc->n_pieces, sizeof(*sc->pieces),
+		sc->pm->evens_each_topic ? by_topic : largest_first);
 	for (struct score_piece *piece = sc->pieces; piece < sc->pieces + sc->n_pieces; piece++)
 		if (piece->topic)
 			*array_push(se.watched, se.n_watched, se.cap_watched) = piece;

@@ -286,6 +286,17 @@ static void a_drain_heaps_no_small_replicas_on_a_light_broker(void **state)
 	assert_in_range(entries_with(4, 1), 4, 5);
 }
 
+static void a_small_selected_topic_gets_even_next_to_a_large_one(void **state)
+{
+	given("--", "1 1 1 1", 1);
+	for (int i = 0; i < 4; i++)
+		partition(i)->bytes = 10 * (i + 1);
+	fixture_plan_topic(fp, "u", "1 2", 1000000000);
+	strset_fill(&selection, (const char *[]){ "t" }, 1);
+	make(GOAL_REBALANCE, "");
+	assert_int_equal(entries_with(2, 1), 2);
+}
+
 static void a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes(void **state)
 {
 	(void)state;
@@ -1118,6 +1129,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(the_only_packing_may_be_an_uneven_one),
 	TEST(a_new_broker_gets_small_replicas_if_no_others_may_move),
 	TEST(a_drain_heaps_no_small_replicas_on_a_light_broker),
+	TEST(a_small_selected_topic_gets_even_next_to_a_large_one),
 	TEST(a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes),
 	TEST(a_long_topic_name_gets_no_dir),
 	TEST(a_drain_reports_all_that_it_leaves_out),
