@@ -63,6 +63,7 @@ void score_init(struct score *sc, struct placement *pm, enum role role, bool is_
 	*sc = (struct score){
 		.pm = pm, .ar = arena_new(0), .role = role, .is_balance = is_balance
 	};
+	array_reserve(sc->pieces, sc->cap_pieces, 1); /* so that a loop never starts at NULL */
 	sc->pull = PULL * GOAL_TOLERANCE / MAX(pm->tolerance, GOAL_TOLERANCE);
 	score_press(sc, 1);
 }

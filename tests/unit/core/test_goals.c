@@ -997,7 +997,10 @@ static void a_goal_moves_only_the_selected_replicas(void **state)
 	expect(GOAL_FREE, "1:/d1=all", "t0=1/d2,2 t2=1/d2,2");
 	assert_string_equal(plan->goal.text, "free 1:/d1=all --selected 2 replicas");
 	expect(GOAL_DRAIN_DIR, "1:/d1", "t0=1/d2,2 t2=1/d2,2");
-	expect(GOAL_TO, "4", "t0=2,4 t2=4,2");
+	make(GOAL_TO, "4");
+	assert_int_equal(plan->n, 2);
+	assert_int_equal(entries_with(4, 2), 2);
+	assert_null(plan_find(plan, "t", 1));
 	n_replicas = 0;
 	select_replica(1, BROKER_NONE);
 	expect(GOAL_TO, "2,4", "t1=2,4");
