@@ -5,7 +5,8 @@ ACLOCAL_AMFLAGS = -I m4
 
 AM_CPPFLAGS = -DHAVE_CONFIG_H -I$(top_builddir) -I$(top_srcdir)/include -I$(top_srcdir) \
 	-include base/banned.h
-AM_CFLAGS = -std=gnu11 $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(CURL_CFLAGS) $(RDKAFKA_CFLAGS) $(CMOCKA_CFLAGS)
+# Without contraction, each processor rounds alike, and so makes the same plan.
+AM_CFLAGS = -std=gnu11 -ffp-contract=off $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(CURL_CFLAGS) $(RDKAFKA_CFLAGS) $(CMOCKA_CFLAGS)
 AM_LDFLAGS = $(SAN_CFLAGS)
 
 # ---- layers, from the bottom up -------------------------------------------

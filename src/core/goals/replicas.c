@@ -143,8 +143,7 @@ static bool even_out_all(struct placement *pm)
 	return is_even;
 }
 
-/* With a budget each gain counts, because the operator wants to get as near as the budget allows.
- */
+/* With a budget each gain counts, because the operator wants to get as near as it allows. */
 static bool has_gained_bytes(const struct score *sc, double before)
 {
 	const struct score_row *bytes = sc->of[MEASURE_BYTES];
@@ -195,8 +194,7 @@ static void even_out_at_price(struct placement *pm, double price)
 	score_insist(&sc, MEASURE_COPIED);
 	if (before == 0)
 		score_insist(&sc, MEASURE_BYTES);
-	/* Their limit follows each plan's result, so it would leave more to do for the next plan.
-	 */
+	/* The limit of the log dirs follows each result, so the next plan would find more to do. */
 	for (struct score_row *row = sc.rows; row; row = row->next)
 		if (row->measure == MEASURE_DIR_BYTES && before > 0)
 			row_release(row);
