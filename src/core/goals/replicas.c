@@ -177,21 +177,36 @@ static double find_true_price(struct placement *pm)
 	return copied;
 }
 
+/* Lowers the budget to at most `bytes`. Returns what the caller must add to it again. */
+static int64_t withhold_budget(struct placement *pm, int64_t bytes)
+{
+	int64_t withheld = MAX(pm->budget - bytes, 0);
+
+	pm->budget -= withheld;
+	return withheld;
+}
+
 /*
- * Aims at all measures again, at about that price. Even bytes stay even. Bytes that can't get even
- * are no reason to heap small replicas on one node.
+ * Aims at all measures again, at about that price, and at most the allowance more. Returns the rest
+ * of the allowance. Even bytes stay even. Bytes that can't get even are no reason to heap small
+ * replicas on one node.
  */
-static void even_out_at_price(struct placement *pm, double price)
+static int64_t even_out_at_price(struct placement *pm, double price, int64_t allowance)
 {
 	struct score sc;
+	int64_t withheld = 0;
 
 	if (price == 0)
-		return;
+		return allowance;
 	aims_init_score(&sc, pm, true);
+	limit_price(&sc, MEASURE_COPIED, sc.of[MEASURE_BYTES], price);
+	const struct score_tally *copied = sc.of[MEASURE_COPIED]->v;
 	double before = score_distance(&sc, MEASURE_BYTES);
 
-	limit_price(&sc, MEASURE_COPIED, sc.of[MEASURE_BYTES], price);
-	score_insist(&sc, MEASURE_COPIED);
+	if (pm->counts_replicas)
+		score_insist(&sc, MEASURE_COPIED);
+	else
+		withheld = withhold_budget(pm, copied->band.high + allowance - copied->value);
 	if (before == 0)
 		score_insist(&sc, MEASURE_BYTES);
 	/* The limit of the log dirs follows each result, so the next plan would find more to do. */
@@ -200,7 +215,10 @@ static void even_out_at_price(struct placement *pm, double price)
 			row_release(row);
 	search_lower_score(&sc);
 	keep_or_undo(&sc, has_gained_bytes(&sc, before));
+	pm->budget += withheld;
+	allowance -= band_distance(copied->band, copied->value);
 	score_fini(&sc);
+	return MAX(allowance, 0);
 }
 
 static bool has_empty_node(const struct placement *pm)
@@ -220,11 +238,10 @@ static bool has_empty_node(const struct placement *pm)
 static int64_t repair(struct placement *pm, enum measure measure, int64_t allowance)
 {
 	bool takes_any_gain = measure == MEASURE_REPLICAS && has_empty_node(pm);
-	int64_t withheld = MAX(pm->budget - allowance, 0);
+	int64_t withheld = withhold_budget(pm, allowance);
 	struct score sc;
 
 	aims_init_score(&sc, pm, true);
-	pm->budget -= withheld;
 	if (score_distance(&sc, measure) > 0) {
 		for (struct score_row *row = sc.rows; row; row = row->next)
 			if (row->measure != measure)
@@ -291,7 +308,7 @@ struct uneven_topics balance_replicas(struct placement *pm)
 
 	/* Large replicas and full disks raise the price, or put the band out of reach. */
 	if (!even_out_all(pm))
-		even_out_at_price(pm, find_true_price(pm));
+		allowance = even_out_at_price(pm, find_true_price(pm), allowance);
 	allowance = repair(pm, MEASURE_REPLICAS, allowance);
 	repair(pm, MEASURE_TOPIC, allowance);
 	return uneven;
