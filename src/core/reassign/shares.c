@@ -277,6 +277,46 @@ static double divide_at(const struct shares *sh, double level, double *racks, do
 	return sum;
 }
 
+static double rack_sum(const struct shares *sh, int rack, double level)
+{
+	double sum = 0;
+
+	for (int i = rack; i < sh->n; i++)
+		if (sh->nodes[i].rack == rack)
+			sum += share_at(&sh->nodes[i], level, sh->total);
+	return sum;
+}
+
+/* A rack that must hold more or less has its own level, at which a small disk still stops. */
+static void level_rack(const struct shares *sh, int rack, double *out)
+{
+	double amount = 0;
+	double low = 0;
+	double high = (double)sh->total;
+	bool has_limit = false;
+
+	for (int i = rack; i < sh->n; i++)
+		if (sh->nodes[i].rack == rack) {
+			amount += out[i];
+			has_limit |= sh->nodes[i].most < 1;
+		}
+	if (!has_limit || amount == 0)
+		return;
+	for (int step = 0; step < HALVINGS; step++) {
+		double level = (low + high) / 2;
+
+		if (rack_sum(sh, rack, level) < amount)
+			low = level;
+		else
+			high = level;
+	}
+	double scale = amount / rack_sum(sh, rack, high);
+
+	for (int i = rack; i < sh->n; i++)
+		if (sh->nodes[i].rack == rack)
+			out[i] = share_at(&sh->nodes[i], high, sh->total) * scale;
+}
+
 void shares_divide(const struct shares *sh, double *out)
 {
 	double *racks = mem_array((size_t)sh->n + 1, sizeof(*racks));
@@ -297,6 +337,9 @@ void shares_divide(const struct shares *sh, double *out)
 	/* Racks and disks together may leave no division. The shares still add up to the whole. */
 	for (int i = 0; sum > 0 && i < sh->n; i++)
 		out[i] *= total / sum;
+	for (int rack = 0; rack < sh->n; rack++)
+		if (sh->n_members[rack] > 1)
+			level_rack(sh, rack, out);
 	mem_free(&racks);
 }
 

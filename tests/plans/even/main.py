@@ -20,7 +20,8 @@ PROGRAM = os.environ["KAFOPS"]
 RELEASE = os.environ.get("LAYOUTS_RELEASE")
 IS_QUICK = bool(os.environ.get("LAYOUTS_QUICK"))
 SECONDS = 300  # for one plan
-LEAST_HOLDING = 0.95
+# Exclusions and dead brokers put some limits out of any plan's reach.
+LEAST_HOLDING = {"plain": 0.95, "leaders": 0.95, "variants": 0.8}
 MOST_LEADER_CHANGES = 1.5  # times those of the release
 
 GROUPS = {"plain": generator.JOBS, "leaders": generator.LEADER_JOBS, "variants": generator.VARIANTS}
@@ -110,8 +111,8 @@ def claim_limits(group, verdicts):
     missed = collections.Counter(name for verdict in verdicts for name in verdict.missed)
     misses = "".join(f"; {count} miss {name}" for name, count in missed.most_common())
     tap.figure(f"{group}: {n_holding} of {len(verdicts)} plans hold{misses}")
-    with tap.claim(f"{group}: at least {LEAST_HOLDING:.0%} of the plans hold"):
-        assert n_holding >= LEAST_HOLDING * len(verdicts)
+    with tap.claim(f"{group}: at least {LEAST_HOLDING[group]:.0%} of the plans hold"):
+        assert n_holding >= LEAST_HOLDING[group] * len(verdicts)
 
 
 def claim_all(verdicts):

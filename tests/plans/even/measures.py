@@ -99,10 +99,13 @@ class Loads:
         return loads, even_shares(self.parts, sum(loads[broker] for broker in self.members))
 
     def leaders_without(self, lost):
+        """The share of each survivor grows by the same part."""
         leaders = (replicas[1] if replicas[0] == lost else replicas[0] for replicas in self.layout.lists)
         loads = collections.Counter(leaders)
-        parts = {broker: part for broker, part in self.parts.items() if broker != lost}
-        return loads, even_shares(parts, sum(loads[broker] for broker in parts))
+        n_led = sum(replicas[0] in self.parts for replicas in self.layout.lists)
+        growth = len(self.parts) / (len(self.parts) - 1)
+        shares = even_shares(self.parts, n_led)
+        return loads, {broker: share * growth for broker, share in shares.items() if broker != lost}
 
     def in_dirs(self, weigh):
         """By broker and log dir."""

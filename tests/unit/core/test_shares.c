@@ -90,6 +90,16 @@ CLAIM(a_share_stops_where_a_small_disk_would_be_the_fullest)
 	assert_false(nodes[1].is_stopped);
 }
 
+CLAIM(the_rack_mate_of_a_small_disk_takes_the_rest_of_its_rack)
+{
+	use_racks("0120");
+	for (int i = 0; i < 3; i++)
+		use_disk(i, 4000, 1000);
+	use_disk(3, 600, 0);
+	shares_fit_brokers(nodes, n_nodes, 3000);
+	assert_string_equal(divided(1000, (int[]){ 0, 1, 2 }, 3, true), "700 1000 1000 300");
+}
+
 CLAIM(a_small_disk_has_an_equal_share_until_it_is_half_full)
 {
 	use_racks("01");
@@ -149,6 +159,7 @@ UNIT_MAIN()
 		WORLD_TEST(outside_a_balance_only_new_replicas_are_free),
 		WORLD_TEST(a_node_that_takes_no_part_keeps_its_replica),
 		WORLD_TEST(a_share_stops_where_a_small_disk_would_be_the_fullest),
+		WORLD_TEST(the_rack_mate_of_a_small_disk_takes_the_rest_of_its_rack),
 		WORLD_TEST(a_small_disk_has_an_equal_share_until_it_is_half_full),
 		WORLD_TEST(log_dirs_get_equally_full_unless_their_sizes_are_close),
 		WORLD_TEST(a_band_follows_the_tolerance_and_has_the_nearest_whole_numbers),
