@@ -46,6 +46,8 @@ look()
             : "${reached[$name]:=$((SECONDS - changed))}"
         elif [[ $state =~ ^[0-9]+s$ ]]; then    # "12s old": a round was not answered
             echo "$name" >>"$scratch/old"
+        elif [[ $state = idle && -n $is_starting && -z ${reached[$name]:-} ]]; then
+            continue    # Kafka lists a group before its first member has joined
         elif [[ -n ${reached[$name]:-} || (${expected[$name]} = ok && $state != '?' && -n $state) ]]; then
             echo "$name was $state after $((SECONDS - changed)) s" >>"$scratch/wrong"
         fi
@@ -136,7 +138,9 @@ for version in ${1:-${GROUPS_VERSIONS:-2.5.1 3.9.1 4.4.0}}; do
         --set '*:share.coordinator.state.topic.replication.factor=1' --set '*:share.coordinator.state.topic.min.isr=1' \
         --set '*:group.consumer.heartbeat.interval.ms=1000' --set '*:group.consumer.min.heartbeat.interval.ms=1000'
     looking_creates_nothing
+    is_starting=yes
     start_groups
+    is_starting=
     break_groups
     seconds=${1:+20} && : "${seconds:=${GROUPS_SECONDS:-600}}"
     for ((end = SECONDS + seconds; SECONDS < end; )); do look; sleep 2; done
