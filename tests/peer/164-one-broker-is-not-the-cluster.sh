@@ -34,7 +34,8 @@ cause | diag
 given '{brokers: {"1": {frozen: true}}}'
 given '{brokers: {"2": {up: true}}}'
 inject '{request: "metadata", broker: 3, delay: 0.5}'
-is '... nor one that only a late answer lists' "$(cause)" 'Broker 2 is down'
+# The host is known only if an answer that lists broker 2 has arrived by then.
+is '... nor one that only a late answer lists' "$(cause | sed 's/ (127.0.0.1)//')" 'Broker 2 is down'
 no_faults
 given '{brokers: {"1": {frozen: false}, "2": {frozen: true}, "3": {up: false}}}'
 is 'a dead broker in a frozen cache changes no exit status' "$(in_each_order answer_of '.items | length' topics)" '0 1'
