@@ -32,6 +32,8 @@ bool runner_is_sending(const struct runner *rn);
  * throttles that must hold without kafops (driver_leave).
  */
 void runner_stop(struct runner *rn);
+/* Before an exit that no person has ordered: the open runs of this process then need a person. */
+void runner_give_up(struct runner *rn, const char *why);
 /* True while those throttles aren't in force. */
 bool runner_is_leaving(const struct runner *rn);
 

@@ -137,6 +137,16 @@ struct run_note {
 	} kind;
 };
 
+/*
+ * The last process that has taken the run. It clears this record when it leaves on purpose, so an
+ * open run with a `name` and without a holder has lost its driver.
+ */
+struct run_process {
+	const char *name;       /* "process 4711 on ops1"; NULL: none */
+	const char *failure;    /* why it gave up, as a sentence; NULL: it didn't */
+	wall_ms handed_over_at; /* when it left the run to a new process; 0: it didn't */
+};
+
 struct run {
 	const char *id; /* "drain-8-20260102-030405"; valid as a file name */
 	const char *cluster_id;
@@ -144,6 +154,7 @@ struct run {
 	const char *user, *host; /* that started the run */
 	wall_ms started_at;
 	wall_ms ended_at; /* 0 while anything moves, remains to be sent, or must be restored */
+	struct run_process process;
 	struct run_settings settings;
 	enum run_mode mode;
 	bool only_cancels;           /* from run_new_cancel */

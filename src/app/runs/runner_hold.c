@@ -54,9 +54,16 @@ static void unlock(struct run_slot *slot, bool is_for_good)
 	slot->is_obeying = false;
 }
 
+static void record_process(struct run_slot *slot)
+{
+	struct run *run = slot->run;
+
+	run->process = (struct run_process){ .name = arena_strdup(run->ar, slot->holder) };
+	slot->saved_gen = run->gen++;
+}
+
 static void begin_driving(struct runner *rn, struct run_slot *slot)
 {
-	slot->saved_gen = slot->run->gen;
 	slot->driver = driver_new(slot->run);
 	err_init(&slot->error);
 	slot->is_pinned = rn->has_news = true;
@@ -139,7 +146,7 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 		run->id = arena_printf(run->ar, "%s-%d", first_id, n);
 	if (slot != NULL) {
 		slot->run = run;
-		slot->saved_gen = run->gen++;
+		record_process(slot);
 		slot->is_pinned = true;
 		bool is_saved = slot_save_now(rn, slot);
 
@@ -193,6 +200,7 @@ bool hold_lock_open(struct runner *rn, struct run_slot *slot, struct err *err)
 		return false;
 	}
 	slot->run->settings.no_wait = false;
+	record_process(slot);
 	begin_driving(rn, slot);
 	return true;
 }
@@ -216,10 +224,29 @@ static void check_file(struct run_slot *slot)
 		slot->run->gen++;
 }
 
+void runner_give_up(struct runner *rn, const char *why)
+{
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		struct run *run = rn->slots[i]->run;
+
+		if (rn->slots[i]->lease == NULL)
+			continue;
+		run->process.failure = arena_strdup(run->ar, why);
+		run->gen++;
+	}
+}
+
 void hold_release(struct runner *rn, struct run_slot *slot)
 {
 	if (slot->lease == NULL)
 		return;
+	struct run_process *process = &slot->run->process;
+	bool is_on_purpose = process->failure == NULL && process->handed_over_at.ms == 0;
+
+	if (is_on_purpose && slot_is_open(slot)) {
+		process->name = NULL;
+		slot->run->gen++;
+	}
 	check_file(slot);
 	slot->has_ended = slot_save_now(rn, slot) && !slot_is_open(slot);
 	unlock(slot, slot->has_ended);

@@ -63,6 +63,8 @@ static bool hand_over(struct runner *rn, struct run_slot *slot, struct err *err)
 	str_printf(launch.cluster_id, sizeof(launch.cluster_id), "%s", rn->cluster_id);
 	str_printf(launch.run, sizeof(launch.run), "%s", slot_argument(rn, slot));
 	slot->is_new = false;
+	slot->run->process.handed_over_at = session_now(rn->op->ss);
+	slot->run->gen++;
 	hold_release(rn, slot);
 	driver_free(&slot->driver);
 	slot->launched_pid = launcher_start(&launch, &why);
@@ -146,6 +148,7 @@ const struct run_entry *runner_adopt(
 	rn->adoption = (struct adoption){
 		.slot = slot, .is_reading = true, .late_at = runner_after(rn, rn->opt->timeout)
 	};
+	slot_save_now(rn, slot); /* the file names this process, also if it dies while it reads */
 	status_post(rn, slot);
 	return runner_publish(rn, slot);
 }

@@ -220,8 +220,7 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 	for (size_t i = 0; i < n; i++)
 		n_taken += obey(rn, slot, &orders[i], err);
 	if (takes_over && n_taken == 0) {
-		hold_release(rn, slot);
-		driver_free(&slot->driver);
+		hold_drop(rn, slot);
 		return false;
 	}
 	if (takes_over && orders[0].verb != ORDER_CONTINUE)

@@ -80,11 +80,12 @@ static void end_early(struct detached *de)
 
 	if (!exit_signal()) {
 		const char *error = cluster_connect_error(de->job.cl);
+		const char *why = arena_printf(de->ar, "No connection for %s: %s.",
+			UNITS_DUR(LOST_MS), error ? error : "check the network and the login");
 
+		runner_give_up(de->runner, why);
 		runner_note(de->runner, SEVERITY_WARNING,
-			arena_printf(de->ar, "No connection for %s: %s.%s%s", UNITS_DUR(LOST_MS),
-				error ? error : "check the network and the login",
-				throttle ? " " : "", throttle ? throttle : ""));
+			throttle ? arena_printf(de->ar, "%s %s", why, throttle) : why);
 		return;
 	}
 	runner_note(de->runner, SEVERITY_INFO, "Interrupted.");

@@ -74,7 +74,7 @@ static void the_sample_is_written_as_it_was_read(void **state)
 	assert_int_equal(run->parts[0].original.replicas[0], 1);
 	strbuf_init(&out);
 	run_write(run, &out);
-	*strchr(sample, '1') = '8'; /* the version */
+	*strchr(sample, '1') = '9'; /* the version */
 	assert_string_equal(strbuf_to_arena(&out, ar), sample);
 }
 
@@ -100,7 +100,7 @@ static void a_plan_is_not_called_a_damaged_run(void **state)
 static void damage_is_named(void **state)
 {
 	static const char *const cases[][3] = {
-		{ "\"version\":1", "\"more\":[],\"version\":9", "A newer kafops" },
+		{ "\"version\":1", "\"more\":[],\"version\":99", "A newer kafops" },
 		{ "paused", "pausd", "line 10, column 1. \"mode\" has an invalid value" },
 		{ "\"throttle\"", "\"throtle\"", "\"throtle\" is unknown" },
 		{ "\"host\"", "\"user\"", "\"user\" appears twice" },
