@@ -120,6 +120,7 @@ libcore_a_SOURCES = \
 	include/core/run/run_counts.h \
 	include/core/run/run_layout.h \
 	include/core/run/run_list.h \
+	include/core/run/run_saver.h \
 	include/core/run/shares.h \
 	include/core/run/small.h \
 	include/core/run/unmet.h \
@@ -430,6 +431,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/watch.c \
 	src/core/run/file/run_format.h \
 	src/core/run/file/run_read.c \
+	src/core/run/file/run_saver.c \
 	src/core/run/file/run_write.c \
 	src/core/run/part.c \
 	src/core/run/run.c \

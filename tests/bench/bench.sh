@@ -12,7 +12,7 @@
 . "$(dirname "$0")/../lib/commit.sh"
 
 here=$top_srcdir/tests/bench
-default_parts='console commands planner plans names ssh zookeeper kraft run drain'
+default_parts='console commands planner plans names ssh zookeeper kraft run saves drain'
 read -ra parts <<<"${BENCH:-$default_parts}"
 for part in "${parts[@]}"; do
     [[ " $default_parts drains " == *" $part "* ]] ||

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzzes the reader of run files: what it accepts is JSON, and survives writing and reading. */
+/* Fuzzes the reader of run files: what it accepts begins with JSON, and can be written again. */
 #include "fuzz.h"
 
 #include <assert.h>
@@ -10,7 +10,8 @@
 #include "core/run/run.h"
 
 const char *const fuzz_words[] = { "{", "}", "[", "]", ",", ":", "\"", "\\u0000", "null", "-", "0",
-	"2147483648", "\"any\",", "\"from\":[],", "\"rates\":[],", "\"version\":2,", "\xff" };
+	"2147483648", "\"any\",", "\"from\":[],", "\"rates\":[],", "\"version\":2,", "\xff",
+	"\"count\":", "\n" };
 const size_t fuzz_n_words = sizeof(fuzz_words) / sizeof(fuzz_words[0]);
 
 static void fuzz_run_file(int which, size_t way, const uint8_t *bytes, size_t n)
@@ -22,11 +23,15 @@ static void fuzz_run_file(int which, size_t way, const uint8_t *bytes, size_t n)
 	assert(!run == (err.text[0] != '\0'));
 	if (!run)
 		return;
-	json_t *top = json_read((const char *)bytes, n, NULL);
+	json_t *top = json_loadb((const char *)bytes, n, JSON_DISABLE_EOF_CHECK, NULL);
 	struct cluster empty = { .topic_by_name = map_new() };
 	struct plan *inverse = run_inverse(run, &empty);
 
-	assert(top && json_array_size(json_object_get(top, "partitions")) == run->n_parts);
+	bool may_have_changes = json_integer_value(json_object_get(top, "version")) >= 9;
+
+	assert(top);
+	assert(may_have_changes ||
+		json_array_size(json_object_get(top, "partitions")) == run->n_parts);
 	json_decref(top);
 	plan_free(&inverse);
 	map_free(&empty.topic_by_name, NULL);

@@ -63,6 +63,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_run.c \
 	tests/unit/core/test_run_alone.c \
 	tests/unit/core/test_run_goals.c \
+	tests/unit/core/test_run_saver.c \
 	tests/unit/core/test_servers.c \
 	tests/unit/core/test_throttle.c \
 	tests/unit/core/test_kraft.c \

@@ -44,6 +44,8 @@ bool teamfile_read(const char *path, size_t most, struct strbuf *out, struct err
 bool teamfile_read_whole(const char *path, size_t limit, struct strbuf *out, struct err *err);
 /* Opens a new file to read and write. Returns -1 and sets errno, also if the file exists. */
 int teamfile_create(const char *path);
+/* Opens a file to append to it. Fails with -1 unless the file still has this stamp. */
+int teamfile_open_end(const char *path, struct file_stamp stamp, struct err *err);
 /* Writes and syncs a new file. A failure leaves no file. */
 bool teamfile_write(const char *path, const struct strbuf *text, struct err *err);
 /* Replaces `to` atomically, and syncs its folder. A failure removes `from`. */

@@ -121,6 +121,32 @@ static void save(void *arg)
 		io->stamp = teamfile_stamp(io->slot->path);
 }
 
+/* A process that takes over begins a new file. So a late line can only reach the old one. */
+static void append(void *arg)
+{
+	struct run_io *io = arg;
+	const char *path = io->slot->path;
+	struct file_stamp expected = io->stamp;
+	int fd = teamfile_open_end(path, expected, &io->task.err);
+
+	if (fd < 0)
+		return;
+	if (!lease_renew(io->slot->lease, &io->task.err)) {
+		close(fd);
+		return;
+	}
+	if (!statefile_fill(fd, &io->slot->text)) {
+		teamfile_fail("write", path, &io->task.err);
+		return;
+	}
+	struct file_stamp stamp = teamfile_stamp(path);
+
+	/* Otherwise the old stamp stays, and the holder sees that it must write the file again. */
+	if (stamp.inode == expected.inode &&
+		stamp.size == expected.size + (int64_t)io->slot->text.len)
+		io->stamp = stamp;
+}
+
 static struct run_io *io_new(struct run_slot *slot)
 {
 	slot->io = mem_zalloc(sizeof(*slot->io));
@@ -154,9 +180,13 @@ void slot_save(struct runner *rn, struct run_slot *slot)
 		return;
 	io = io_new(slot);
 	io->gen = slot->run->gen;
-	strbuf_clear(&slot->text);
-	run_write(slot->run, &slot->text);
-	io_start(io, save, slot->text.len);
+	io->stamp = slot->stamp;
+	if (!teamfile_is_same(slot->stamp, teamfile_stamp(slot->path)))
+		run_saver_fini(&slot->saver);
+	enum run_save_kind kind =
+		run_saver_next(&slot->saver, slot->run, RUN_APPENDS_FROM, &slot->text);
+
+	io_start(io, kind == RUN_SAVE_WHOLE ? save : append, slot->text.len);
 }
 
 bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits)
@@ -170,6 +200,8 @@ bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits)
 	statefile_task_wait(&io->task);
 	slot->error = io->task.err;
 	slot->stamp = io->stamp;
+	if (io->cluster_id != NULL || io->task.err.code != ERR_NONE)
+		run_saver_fini(&slot->saver);
 	if (io->cluster_id != NULL) {
 		driver_free(&slot->driver);
 		run_free(&slot->run);
@@ -192,4 +224,17 @@ bool slot_save_now(struct runner *rn, struct run_slot *slot)
 	slot_save(rn, slot);
 	slot_finish_io(rn, slot, true);
 	return slot->saved_gen == slot->run->gen;
+}
+
+bool slot_save_whole(struct runner *rn, struct run_slot *slot)
+{
+	bool is_saved = slot_save_now(rn, slot);
+	bool has_changes = slot->saver.appended_bytes > 0;
+
+	run_saver_fini(&slot->saver);
+	if (is_saved && has_changes) {
+		slot->run->gen++;
+		slot_save_now(rn, slot); /* after a failure, the old file still has everything */
+	}
+	return is_saved;
 }

@@ -100,6 +100,7 @@ void folder_remove(struct runner *rn, struct run_slot *slot)
 		mem_free(&slot->sent[--slot->n_sent]);
 	mem_free(&slot->sent);
 	strbuf_fini(&slot->text);
+	run_saver_fini(&slot->saver);
 	mem_free(&slot->id);
 	mem_free(&slot->path);
 	mem_free(&slot->report_path);

@@ -248,7 +248,7 @@ void hold_release(struct runner *rn, struct run_slot *slot)
 		slot->run->gen++;
 	}
 	check_file(slot);
-	slot->has_ended = slot_save_now(rn, slot) && !slot_is_open(slot);
+	slot->has_ended = slot_save_whole(rn, slot) && !slot_is_open(slot);
 	unlock(slot, slot->has_ended);
 	rn->has_news = true;
 }

@@ -9,6 +9,7 @@
 #include "app/session/session.h"
 #include "base/array.h"
 #include "base/json.h"
+#include "core/run/run_saver.h"
 #include "io/files/lease.h"
 #include "io/files/teamfile.h"
 
@@ -33,6 +34,7 @@ struct run_slot {
 	struct lease *lease;   /* NULL: this process doesn't drive the run */
 	struct driver *driver; /* stays after the lease, until the file changes */
 	struct strbuf text;    /* of the last save; new memory would double the time of the next */
+	struct run_saver saver;
 	uint64_t saved_gen;
 	mono_ms renewed, next_step, not_before;
 
@@ -141,6 +143,8 @@ void slot_save(struct runner *rn, struct run_slot *slot);
 /* False: the work is still in progress. */
 bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits);
 bool slot_save_now(struct runner *rn, struct run_slot *slot);
+/* The same, and leaves the file without lines of changes. */
+bool slot_save_whole(struct runner *rn, struct run_slot *slot);
 
 /* runner_folder.c */
 void folder_open(struct runner *rn, const char *cluster_id);

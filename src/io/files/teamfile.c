@@ -243,6 +243,22 @@ int teamfile_create(const char *path)
 	return fd;
 }
 
+int teamfile_open_end(const char *path, struct file_stamp stamp, struct err *err)
+{
+	int fd = teamfile_open(path, O_WRONLY | O_APPEND | O_NOCTTY | O_NONBLOCK);
+
+	if (fd < 0) {
+		teamfile_fail("write", path, err);
+		return -1;
+	}
+	if (teamfile_is_same(stamp, teamfile_stamp(path)))
+		return fd;
+	close(fd);
+	err_set(err, ERR_IO, "can't write %s: another process has changed it",
+		str_path_tail(path, SHOWN_PATH_MAX));
+	return -1;
+}
+
 bool teamfile_write(const char *path, const struct strbuf *text, struct err *err)
 {
 	int fd = teamfile_create(path);

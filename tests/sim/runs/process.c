@@ -87,6 +87,7 @@ void process_kill(struct process *pr, int64_t downtime)
 	gate_free(&pr->gate);
 	driver_free(&pr->driver);
 	run_free(&pr->run);
+	run_saver_fini(&pr->saver);
 	policy_fini(&pr->policy);
 	model_free(&pr->md);
 	EACH_BROKER (pr->w, id) {
@@ -115,23 +116,52 @@ static void trace_changes(struct process *pr)
 				part_state_names[run->parts[i].state]);
 }
 
+/* The runs here are small, so all of them append. A save that fails leaves half of its line. */
+static bool write_file(struct process *pr)
+{
+	bool fails = pr->w->now < pr->no_file_until;
+	SCOPED_STRBUF(text);
+	enum run_save_kind kind = run_saver_next(&pr->saver, pr->run, 0, &text);
+
+	if (kind == RUN_SAVE_CHANGES) {
+		strbuf_putn(&pr->saved_text, text.s, fails ? text.len / 2 : text.len);
+	} else if (!fails) {
+		strbuf_clear(&pr->saved_text);
+		strbuf_put(&pr->saved_text, text.s);
+	}
+	if (fails)
+		run_saver_fini(&pr->saver);
+	return !fails;
+}
+
+static void check_file(struct process *pr)
+{
+	SCOPED_STRBUF(wanted);
+	SCOPED_STRBUF(saved);
+
+	run_write(pr->run, &wanted);
+	run_write(pr->saved, &saved);
+	if (!str_same(wanted.s, saved.s))
+		fail(pr->w, "saved: the run file differs from the run");
+}
+
 static bool save(struct process *pr)
 {
 	struct err err = { 0 };
 
 	if (pr->saved && (pr->saved_gen == pr->run->gen || pr->w->defect == SAVES_ONCE))
 		return true;
-	pr->has_save_failed = pr->w->now < pr->no_file_until;
+	pr->has_save_failed = !write_file(pr);
 	if (pr->has_save_failed)
 		return false;
 	if (pr->saved)
 		trace_changes(pr);
-	strbuf_clear(&pr->saved_text);
-	run_write(pr->run, &pr->saved_text);
 	run_free(&pr->saved);
 	pr->saved = run_read(pr->saved_text.s, pr->saved_text.len, &err);
 	pr->saved_gen = pr->run->gen;
-	if (!pr->saved)
+	if (pr->saved)
+		check_file(pr);
+	else
 		fail(pr->w, "saved: the run file can't be read: %s", err.text);
 	return pr->saved != NULL;
 }

@@ -7,6 +7,7 @@
 #include "core/change/port_write.h"
 #include "core/pattern/policy.h"
 #include "core/run/driver.h"
+#include "core/run/run_saver.h"
 
 /* Brokers and log dirs are numbered from 1, and 0 means none. Times are ms since the start. */
 enum { BROKERS = 8, DIRS = 2, TOPICS = 4, PARTS = 80, PROCESSES = 2, ACTIONS = 64 };
@@ -115,6 +116,7 @@ struct process {
 	struct gate *gate;
 	struct run *run;
 	struct driver *driver;
+	struct run_saver saver;
 	struct policy policy;
 	struct port_write port;
 	uint64_t saved_gen, intent_id;

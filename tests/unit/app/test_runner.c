@@ -14,6 +14,7 @@
 #include <cmocka.h>
 
 #include "app/audit.h"
+#include "base/json.h"
 #include "base/mem.h"
 #include "core/change/port_write.h"
 #include "core/cluster/outcome.h"
@@ -473,6 +474,117 @@ static void a_large_run_is_saved_before_its_request(void **state)
 	assert_true(ann.ss.live.needs.often & ASK_DISKS);
 }
 
+/* Starts run "one", which moves a topic from broker 1 to brokers 3 and 4, ten at a time. */
+static void start_many(int n_partitions)
+{
+	fixture_plan_delete(fp, "many");
+	for (int i = 0; i < n_partitions; i++)
+		*fixture_plan_partition(fp, "many", i) =
+			(struct fixture_partition){ .replicas = { 1 }, .n_replicas = 1 };
+	fixture_plan_apply(fp);
+	struct run *run = new_run("many", 0);
+
+	run->id = "one";
+	run->settings.plan.parallel = 10;
+	assert_non_null(runner_start(ann.rn, run, &err));
+}
+
+/* Answers the next request, and ends its moves. Only the file says which these are. */
+static void move_next_batch(void)
+{
+	for (time_t end = time(NULL) + 30; !ann.answer && time(NULL) < end;)
+		pass(&ann, 100);
+	assert_int_equal(ann.saved->by_state[PART_SUBMITTED], 10);
+	answer(&ann);
+	pass(&ann, 0);
+	for (size_t i = 0; i < ann.saved->n_parts; i++)
+		if (ann.saved->parts[i].state == PART_SUBMITTED)
+			*fixture_plan_partition(fp, "many", (int32_t)i) =
+				(struct fixture_partition){ .replicas = { 3, 4 }, .n_replicas = 2 };
+	fixture_plan_apply(fp);
+}
+
+static int64_t bytes_written(void)
+{
+	FILE *file = fopen("/proc/self/io", "r");
+	char line[64] = "";
+
+	if (!file)
+		skip();
+	while (!str_starts(line, "wchar:"))
+		assert_non_null(fgets(line, sizeof(line), file));
+	fclose(file);
+	return strtoll(line + strlen("wchar:"), NULL, 10);
+}
+
+static int64_t bytes_of_run(int n_partitions)
+{
+	int64_t before = bytes_written();
+
+	start_many(n_partitions);
+	for (int i = 0; i < n_partitions / 10; i++)
+		move_next_batch();
+	log_out(&ann);
+	assert_int_equal(scratch_remove("kafops"), 0);
+	log_in(&ann);
+	return bytes_written() - before;
+}
+
+static void ten_times_the_partitions_write_at_most_15_times_the_bytes(void **state)
+{
+	int64_t few = bytes_of_run(100);
+
+	assert_in_range(bytes_of_run(1000), few, 15 * few);
+}
+
+static bool is_one_json_object(const char *path)
+{
+	SCOPED_STRBUF(text);
+
+	assert_true(teamfile_read(path, SIZE_MAX, &text, NULL));
+	json_t *doc = json_read_object(text.s, text.len, NULL);
+
+	json_decref(doc);
+	return doc != NULL;
+}
+
+static void others_read_appended_changes_and_a_released_file_has_none(void **state)
+{
+	start_many(200);
+	move_next_batch();
+	move_next_batch();
+	assert_false(is_one_json_object(FOLDER "one.json"));
+	assert_int_equal(runner_find(bob.rn, "one", &err)->run->by_state[PART_DONE], 10);
+	runner_free(&ann.rn);
+	assert_true(is_one_json_object(FOLDER "one.json"));
+}
+
+static void nothing_is_appended_to_a_file_that_was_overwritten(void **state)
+{
+	start_many(200);
+	move_next_batch();
+	scratch_write(FOLDER "one.json", "damaged");
+	move_next_batch();
+	assert_int_equal(ann.saved->by_state[PART_DONE], 10);
+}
+
+static void nothing_is_appended_to_a_line_that_a_full_disk_has_cut(void **state)
+{
+	struct rlimit before, limit;
+
+	start_many(200);
+	signal(SIGXFSZ, SIG_IGN);
+	getrlimit(RLIMIT_FSIZE, &before);
+	limit = before;
+	limit.rlim_cur = (rlim_t)teamfile_stamp(FOLDER "one.json").size + 30;
+	setrlimit(RLIMIT_FSIZE, &limit);
+	pass(&ann, 3000);
+	setrlimit(RLIMIT_FSIZE, &before);
+	assert_int_equal(ann.n_requests, 0);
+	assert_int_equal(runner_find(bob.rn, "one", &err)->run->by_state[PART_WAITING], 200);
+	move_next_batch();
+}
+
 static void a_lost_lock_stops_the_next_request_of_a_command(void **state)
 {
 	start(&ann, "one", 1000000);
@@ -824,6 +936,10 @@ UNIT_MAIN()
 		TEST(nothing_is_sent_until_the_file_can_be_saved),
 		TEST(a_full_disk_stops_the_timetable_visibly),
 		TEST(a_large_run_is_saved_before_its_request),
+		TEST(ten_times_the_partitions_write_at_most_15_times_the_bytes),
+		TEST(others_read_appended_changes_and_a_released_file_has_none),
+		TEST(nothing_is_appended_to_a_file_that_was_overwritten),
+		TEST(nothing_is_appended_to_a_line_that_a_full_disk_has_cut),
 		TEST(a_lost_lock_stops_the_next_request_of_a_command),
 		TEST(after_a_stop_only_the_last_answer_is_taken),
 		TEST(the_model_knows_the_partitions_and_rates_of_open_runs),

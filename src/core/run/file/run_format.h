@@ -3,6 +3,8 @@
 #ifndef CORE_RUN_FILE_RUN_FORMAT_H
 #define CORE_RUN_FILE_RUN_FORMAT_H
 
+#include <string.h>
+
 #include "core/run/run.h"
 
 enum { RUN_FILE_VERSION = 9 }; /* older versions only lack some optional fields */
@@ -34,6 +36,24 @@ struct run_field {
 	size_t size, count_offset;      /* of a record, and of their number */
 };
 
+struct field_records {
+	char *v;
+	size_t n;
+};
+
 extern const struct run_field run_fields[];
+
+static inline struct field_records field_records_of(const void *run, const struct run_field *field)
+{
+	struct field_records records;
+
+	memcpy(&records.v, (const char *)run + field->offset, sizeof(records.v));
+	memcpy(&records.n, (const char *)run + field->count_offset, sizeof(records.n));
+	return records;
+}
+
+/* These two may leave out the final NUL. A field that the file omits has the value null. */
+void run_write_value(const struct run *run, const struct run_field *field, struct strbuf *out);
+void run_write_record(const struct run_field *list, const char *record, struct strbuf *out);
 
 #endif

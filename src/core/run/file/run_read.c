@@ -11,6 +11,8 @@
 
 #define TIME_MAX INT64_C(253402300799999) /* the end of the year 9999 */
 
+enum { CHANGES_VERSION = 9 }; /* the first with lines of changes */
+
 struct run_reader {
 	struct json_walk wk;
 	struct arena *ar;
@@ -158,19 +160,29 @@ static void read_values(struct run_reader *rd, const struct run_field *field, in
 static void read_fields(struct run_reader *rd, struct walk_value object,
 	const struct run_field *fields, char *record);
 
+static void read_record(struct run_reader *rd, const struct run_field *list, char *record)
+{
+	memset(record, 0, list->size);
+	read_fields(rd, read_kind(rd, list, WALK_OBJECT), list->fields, record);
+}
+
+static void keep_records(const struct run_field *field, char *run, struct field_records records)
+{
+	memcpy(run + field->offset, &records.v, sizeof(records.v));
+	memcpy(run + field->count_offset, &records.n, sizeof(records.n));
+}
+
 static void read_records(struct run_reader *rd, const struct run_field *field, char *run)
 {
 	struct walk_value list = read_kind(rd, field, WALK_LIST);
-	size_t n = 0, cap = 0;
-	char *records = NULL;
+	struct field_records records = { 0 };
+	size_t cap = 0;
 
-	for (; json_walk_next(&rd->wk, &list); n++) {
-		array_reserve(records, cap, (n + 1) * field->size);
-		read_fields(rd, read_kind(rd, field, WALK_OBJECT), field->fields,
-			memset(records + n * field->size, 0, field->size));
+	for (; json_walk_next(&rd->wk, &list); records.n++) {
+		array_reserve(records.v, cap, (records.n + 1) * field->size);
+		read_record(rd, field, records.v + records.n * field->size);
 	}
-	memcpy(run + field->offset, &records, sizeof(records));
-	memcpy(run + field->count_offset, &n, sizeof(n));
+	keep_records(field, run, records);
 }
 
 static void read_value(struct run_reader *rd, const struct run_field *field, char *record)
@@ -217,6 +229,16 @@ static void read_value(struct run_reader *rd, const struct run_field *field, cha
 	}
 }
 
+/* The index of the field, or that of the table's end. */
+static size_t find_field(const struct run_field *fields, const char *name)
+{
+	size_t i = 0;
+
+	while (fields[i].name && (*name != *fields[i].name || !str_same(name, fields[i].name)))
+		i++;
+	return i;
+}
+
 static void read_fields(struct run_reader *rd, struct walk_value object,
 	const struct run_field *fields, char *record)
 {
@@ -224,11 +246,8 @@ static void read_fields(struct run_reader *rd, struct walk_value object,
 
 	while (json_walk_next(&rd->wk, &object)) {
 		const char *name = rd->wk.text.s;
-		size_t i = 0;
+		size_t i = find_field(fields, name);
 
-		while (fields[i].name &&
-			(*name != *fields[i].name || !str_same(name, fields[i].name)))
-			i++;
 		if (fields == run_fields && str_same(name, "version"))
 			expect(rd, json_walk_value(&rd->wk).n == rd->version,
 				"\"version\" appears twice.");
@@ -242,6 +261,110 @@ static void read_fields(struct run_reader *rd, struct walk_value object,
 		expect(rd, !fields[i].is_required || (seen >> i & 1), "\"%s\" is missing.",
 			fields[i].name);
 }
+
+/* ---- the lines of changes that may follow the run ---- */
+
+/* An index replaces a record, or adds the next one. "count" drops the records from there on. */
+static void read_changed_records(struct run_reader *rd, const struct run_field *field, char *run)
+{
+	struct walk_value object = read_kind(rd, field, WALK_OBJECT);
+	struct field_records records = field_records_of(run, field);
+	size_t cap = records.n * field->size;
+	int64_t index;
+
+	while (json_walk_next(&rd->wk, &object)) {
+		if (str_same(rd->wk.text.s, "count")) {
+			records.n = (size_t)read_number(rd, field, (int64_t)records.n);
+			continue;
+		}
+		bool is_index = str_to_i64(rd->wk.text.s, 0, (int64_t)records.n, &index);
+
+		if (!expect_valid(rd, is_index, field))
+			break;
+		if ((size_t)index == records.n)
+			records.n++;
+		array_reserve(records.v, cap, records.n * field->size);
+		read_record(rd, field, records.v + (size_t)index * field->size);
+	}
+	keep_records(field, run, records);
+}
+
+static bool is_at_null(const struct json_walk *wk)
+{
+	return wk->end - wk->at >= 4 && memcmp(wk->at, "null", 4) == 0;
+}
+
+static void read_null(struct run_reader *rd, const struct run_field *field, char *run)
+{
+	void *at = run + field->offset;
+
+	json_walk_value(&rd->wk);
+	if (!expect_valid(rd, !field->is_required, field))
+		return;
+	if (field->type == FIELD_TEXT)
+		*(const char **)at = NULL;
+	else if (field->type == FIELD_BOOL)
+		*(bool *)at = false;
+	else if (field->type == FIELD_I32 || field->type == FIELD_ENUM)
+		*(int32_t *)at = 0;
+	else
+		*(int64_t *)at = 0;
+}
+
+static void read_change(struct run_reader *rd, char *run)
+{
+	struct walk_value object = json_walk_value(&rd->wk);
+
+	while (json_walk_next(&rd->wk, &object)) {
+		const char *name = rd->wk.text.s;
+		const struct run_field *field = &run_fields[find_field(run_fields, name)];
+
+		if (!field->name)
+			expect(rd, false, "The field \"%s\" is unknown.", STR_QUOTE(name, 40));
+		else if (field->type == FIELD_RECORDS)
+			read_changed_records(rd, field, run);
+		else if (is_at_null(&rd->wk))
+			read_null(rd, field, run);
+		else
+			read_value(rd, field, run);
+	}
+}
+
+/* False: no text remains. */
+static bool skip_space(struct json_walk *wk)
+{
+	while (wk->at < wk->end && *wk->at && strchr(" \t\r\n", *wk->at))
+		wk->at++;
+	return wk->at < wk->end;
+}
+
+/* The last save is in progress, or was interrupted. A power failure can leave zeros in it. */
+static bool is_unfinished_line(const struct json_walk *wk)
+{
+	size_t n = (size_t)(wk->end - wk->at);
+	const char *line_end = memchr(wk->at, '\n', n);
+
+	if (*wk->at != '{' && *wk->at != '\0')
+		return false;
+	return !line_end || (line_end + 1 == wk->end && memchr(wk->at, '\0', n));
+}
+
+/* Nothing of an unfinished line was sent, so the run is right without it. */
+static void read_changes(struct run_reader *rd, struct run *run)
+{
+	struct json_walk *wk = &rd->wk;
+
+	while (rd->err.code == ERR_NONE && skip_space(wk)) {
+		if (is_unfinished_line(wk))
+			wk->at = wk->end;
+		else if (*wk->at == '{')
+			read_change(rd, (char *)run);
+		else
+			break;
+	}
+}
+
+/* ---- the whole file ---- */
 
 /* What tells a run file from a plan, and from a newer file, whatever else that holds. */
 struct file_head {
@@ -328,9 +451,9 @@ static bool read_run(struct run_reader *rd, struct run *run, int64_t version)
 		return refuse(&rd->err, "It isn't a JSON object with a \"version\".");
 	rd->version = version;
 	read_fields(rd, json_walk_value(&rd->wk), run_fields, (char *)run);
-	while (rd->wk.at < rd->wk.end && *rd->wk.at && strchr(" \t\r\n", *rd->wk.at))
-		rd->wk.at++;
-	if (rd->wk.at < rd->wk.end)
+	if (version >= CHANGES_VERSION)
+		read_changes(rd, run);
+	if (skip_space(&rd->wk))
 		return refuse(&rd->err, "More text follows the JSON object.");
 	return rd->err.code == ERR_NONE && complete(run, &rd->err);
 }

@@ -2,6 +2,7 @@
 /* Defines the fields of the run file, and writes it with one record per line. */
 #include <string.h>
 
+#include "base/array.h"
 #include "base/json.h"
 #include "base/str.h"
 #include "run_format.h"
@@ -173,6 +174,8 @@ const struct run_field run_fields[] = {
 	{ 0 },
 };
 
+_Static_assert(array_length(run_fields) <= 64, "the reader has one bit for each field");
+
 /*
  * The UI thread writes the file before each request, and calls of strbuf and printf would take most
  * of that time. These leave out the final NUL, which run_write adds.
@@ -276,18 +279,21 @@ static bool is_set(const struct run_field *field, const void *at)
 
 static void put_fields(struct strbuf *out, const struct run_field *fields, const char *record);
 
+void run_write_record(const struct run_field *list, const char *record, struct strbuf *out)
+{
+	put_char(out, '{');
+	put_fields(out, list->fields, record);
+	put_char(out, '}');
+}
+
 static void put_records(struct strbuf *out, const struct run_field *field, const char *run)
 {
-	const char *records;
-	size_t n;
+	struct field_records records = field_records_of(run, field);
 
-	memcpy(&records, run + field->offset, sizeof(records));
-	memcpy(&n, run + field->count_offset, sizeof(n));
 	put_char(out, '[');
-	for (size_t i = 0; i < n; i++) {
-		strbuf_put(out, i ? ",\n {" : "\n {");
-		put_fields(out, field->fields, records + i * field->size);
-		put_char(out, '}');
+	for (size_t i = 0; i < records.n; i++) {
+		strbuf_put(out, i ? ",\n " : "\n ");
+		run_write_record(field, records.v + i * field->size, out);
 	}
 	put_char(out, ']');
 }
@@ -346,6 +352,16 @@ static void put_fields(struct strbuf *out, const struct run_field *fields, const
 		put_char(out, ':');
 		put_value(out, field, record);
 	}
+}
+
+void run_write_value(const struct run *run, const struct run_field *field, struct strbuf *out)
+{
+	const char *record = (const char *)run;
+
+	if (field->is_required || is_set(field, record + field->offset))
+		put_value(out, field, record);
+	else
+		strbuf_put(out, "null");
 }
 
 void run_write(const struct run *run, struct strbuf *out)
