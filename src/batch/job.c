@@ -61,8 +61,8 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return err_set(err, ERR_USAGE, "--for needs --watch. To list the events of the last TIME, use --since TIME");
 	if (opt->dismiss && (!opt->topic_pattern || opt->watch))
 		return err_set(err, ERR_USAGE, "--dismiss needs --topic PATTERN, and doesn't work with --watch. Write --topic '.*' for all");
-	if (opt->clear_leftover && opt->value[OPT_FROM])
-		return err_set(err, ERR_USAGE, "--clear-leftover needs ZooKeeper and the brokers, so it doesn't work with --from");
+	if (opt->clear_leftover && opt->from == FROM_ZOOKEEPER)
+		return err_set(err, ERR_USAGE, "--clear-leftover needs the brokers, so it doesn't work with --from zookeeper");
 	if (str_same(opt->command, "dirs") && opt->topic_pattern && !opt->with_replicas)
 		return err_set(err, ERR_USAGE, "dirs --topic needs --replicas");
 	if (opt->topic_pattern && !(job->pattern = pattern_new(opt->topic_pattern, err)))
