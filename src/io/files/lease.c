@@ -221,8 +221,13 @@ static bool update(const struct lease *lease, bool releases, struct err *err)
 	struct lease_claim claim;
 	bool is_ok;
 
-	if (fd < 0)
-		return teamfile_fail("renew", lease->path, err);
+	if (fd < 0) {
+		teamfile_fail("renew", lease->path, err);
+		/* The holder isn't stalled. It shows that, so that others read its notice. */
+		if (!releases && read_claim(lease->fd).token == lease->token)
+			touch(lease->fd);
+		return false;
+	}
 	is_ok = guard(fd) || teamfile_fail("lock", lease->path, err);
 	claim = read_claim(fd);
 	if (claim.token <= 0)

@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stdint.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 
 #include <cmocka.h>
@@ -145,6 +146,27 @@ static void a_holder_that_is_suspended_or_does_not_renew_is_stalled(void **state
 	assert_true(lease_holder("lock", holder));
 }
 
+static void a_holder_that_has_lost_its_rights_to_the_lock_is_not_stalled(void **state)
+{
+	enum { NOBODY = 65534 };
+	struct lease *lease = lease_take("lock", false, NULL);
+	bool is_root = geteuid() == 0;
+	char holder[LEASE_HOLDER_MAX];
+	struct err err = { 0 };
+
+	scratch_age("lock", 30);
+	assert_int_equal(chmod("lock", 0444), 0);
+	if (is_root && seteuid(NOBODY) != 0)
+		skip();
+	lease_renew(lease, &err);
+	assert_int_equal(is_root ? seteuid(0) : 0, 0);
+	bool is_stalled = lease_holder("lock", holder);
+
+	lease_release(&lease);
+	assert_string_equal(err.text, "can't renew lock: Permission denied");
+	assert_false(is_stalled);
+}
+
 static void a_lock_that_is_a_link_to_another_file_is_refused(void **state)
 {
 	scratch_write("notes", "mine");
@@ -199,6 +221,7 @@ UNIT_MAIN()
 		TEST(a_lease_of_another_host_expires_after_a_minute),
 		TEST(a_wrong_local_clock_neither_shortens_nor_extends_a_lease),
 		TEST(a_holder_that_is_suspended_or_does_not_renew_is_stalled),
+		TEST(a_holder_that_has_lost_its_rights_to_the_lock_is_not_stalled),
 		TEST(a_lock_that_is_a_link_to_another_file_is_refused),
 		TEST(only_the_holder_can_renew_or_release),
 		TEST(exactly_one_of_many_processes_takes_over),
