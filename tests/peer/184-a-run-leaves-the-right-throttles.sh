@@ -48,6 +48,8 @@ is '... and does not take it for a permanent one' "$(throttles broker)" '0 []'
 given '{brokers: {"3": {settings: {"follower.replication.throttled.rate": {value: "999993", source: 2}}}}}'
 is 'a rate that a run has handed over is leftover' \
     "$(answer_of '[.items[] | select(.scope == "broker").leftover]' throttles)" '0 [true]'
+is '... and the brokers alone can remove it' \
+    "$(answer_of '[.items[].action]' throttles --clear-leftover --from brokers --operate --execute)" '0 ["removed"]'
 
 start_cluster refused
 begin refused --throttle 1MB --runs-dir "$scratch/runs-2"
@@ -55,4 +57,19 @@ inject '{request: "alter-configs", fail: 29}'
 kill -HUP "$pid"
 wait "$job"
 ok 'if Kafka refuses that entry, kafops warns' grep -q "couldn't confirm the throttle of 1 moving" refused.log
+
+# The run was interrupted while the partition awaited its verification.
+no_faults
+arrive refused
+mkdir -p runs-3/scripted
+jq '.partitions[0] += {state: "in-sync", arrived: true} | .rates = []' runs-2/scripted/*.json | jq "select(.ended_at == 0)" >open.json
+mv open.json "runs-3/scripted/$(jq -r .id open.json).json"
+advice()
+{
+    MAY_EXIT=5 alone reassign --verify --reassignment-json-file refused.json --runs-dir runs-3 2>&1 |
+        grep -oE 'To resume|If .* never returns' | xargs
+}
+is 'with all brokers up, the advice is only to resume' "$(advice)" 'To resume'
+given '{brokers: {"3": {up: false}}}'
+is '... and a broker that is down is named' "$(advice)" 'To resume If broker 3 never returns'
 done_testing

@@ -17,6 +17,8 @@ bool run_rate_remains(const struct run *run, const struct run_rate *rate, const 
 bool run_rate_now(const struct run_rate *rate, const struct cluster *cl, const char **value);
 /* A run can be closed unless it has a move that can still be cancelled. */
 bool run_may_close(const struct run *run, const struct cluster *cl, struct err *err);
+/* A broker that is down or unreachable, and that keeps the run open; or BROKER_NONE. */
+int32_t run_lost_broker(const struct run *run, const struct cluster *cl);
 
 /* For a new run: records what its plan leaves on the drained brokers. */
 void goal_count_staying(struct run *run, const struct cluster *cl);

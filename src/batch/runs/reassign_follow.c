@@ -282,19 +282,22 @@ static const char *resume_text(struct reassign *re, const struct run_entry *entr
 		reassign_command(re, "--resume", entry), run_resume_options(entry->run));
 }
 
-/* NULL unless only a lost broker keeps the run open. */
+/* NULL unless only a lost broker, or a move that can't be cancelled, keeps the run open. */
 static const char *close_text(struct reassign *re, const struct run_entry *entry)
 {
-	const struct run *run = entry->run;
-	bool needs_lost_broker = run_count_started(run) > 0;
+	const struct cluster *cl = re->job->cl;
+	const char *command = reassign_command(re, "--control", entry);
+	int32_t lost = run_lost_broker(entry->run, cl);
 
-	for (size_t i = 0; i < run->n_rates; i++)
-		needs_lost_broker |= !run->rates[i].is_restored &&
-			cluster_broker_alive(re->job->cl, run->rates[i].broker) == KNOW_ABSENT;
-	if (!needs_lost_broker || !run_may_close(run, re->job->cl, NULL))
+	if (!run_may_close(entry->run, cl, NULL))
 		return NULL;
-	return arena_printf(re->ar, "If the broker never returns, close the run: %s --close",
-		reassign_command(re, "--control", entry));
+	if (lost != BROKER_NONE)
+		return arena_printf(re->ar, "If broker %d never returns, close the run: %s --close",
+			lost, command);
+	if (run_counts_of(entry->run, cl).moving == 0)
+		return NULL;
+	return arena_printf(re->ar,
+		"The moves can't be cancelled. To leave them, close the run: %s --close", command);
 }
 
 static void warn_open(struct reassign *re, const struct run_entry *entry)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Shows the findings before a start and before a cancel, and what a run leaves. */
 #include "base/map.h"
+#include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_report.h"
@@ -81,6 +82,25 @@ void run_put_unmet(struct page *pg, const struct run *run, const struct cluster 
 	plan_free(&unmet);
 }
 
+/* For a run that has nothing left to start or to cancel. */
+static const char *ending_keys_text(
+	const struct run *run, const struct cluster *cl, struct arena *ar)
+{
+	const char *rest =
+		run_count_started(run) > 0 ? "verify the moves" : "restore the throttles";
+	int32_t lost = run_lost_broker(run, cl);
+
+	if (run_counts_of(run, cl).moving > 0)
+		return "These moves can't be cancelled. {Resume} to keep following them, or "
+		       "{close-run} to close the run and leave them.";
+	if (lost == BROKER_NONE)
+		return arena_printf(ar, "{Resume} to %s and end the run.", rest);
+	return arena_printf(ar,
+		"When all brokers are up, {resume} to %s and end the run. If broker %d never "
+		"returns, {close-run} to close the run and leave its throttle.",
+		rest, lost);
+}
+
 const char *run_keys_text(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
 	const char *keys = "{Resume} to resume the run, or {cancel} to cancel these partitions.";
@@ -91,13 +111,8 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 	else if (run->mode == RUN_ACTIVE && run_needs_continue(run))
 		keys = "The throttle doesn't hold. {Resume} to resume at your own risk, {throttle} "
 		       "to set it again and retry, or {cancel} to cancel these partitions.";
-	else if (run->by_state[PART_WAITING] + run_count_started(run) == 0)
-		keys = "When all brokers are up, {resume} to restore the throttles and end the "
-		       "run. If a broker never returns, {close-run} to close the run and leave its "
-		       "throttle.";
 	else if (run->by_state[PART_WAITING] == 0 && run_may_close(run, cl, NULL))
-		keys = "These moves can't be cancelled. {Resume} to keep following them, or "
-		       "{close-run} to close the run and leave them.";
+		keys = ending_keys_text(run, cl, ar);
 	return arena_printf(
 		ar, "No process drives this run. Left: %s. %s", run_left_text(run, cl, ar), keys);
 }

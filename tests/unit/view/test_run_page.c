@@ -32,6 +32,20 @@ static void a_run_says_what_it_needs(void **state)
 	assert_shows(&progress_page, "DRIVER process 7 on ops2");
 }
 
+static void only_a_lost_broker_or_move_is_a_reason_to_close_a_run(void **state)
+{
+	start_run();
+	entry = (struct run_entry){ run->id, .argument = run->id, .run = run };
+	set(ORDERS, "{\"version\":2,\"partitions\":{\"0\":[4,2,3],\"1\":[2,3,4]}}");
+	set_part(0, PART_IN_SYNC);
+	set_part(1, PART_DONE);
+	run->parts[0].has_arrived = true;
+	assert_shows(&progress_page, "to verify the moves and end the run");
+	assert_lacks(&progress_page, "close");
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", "3", NULL });
+	assert_shows(&progress_page, "If broker 4 never returns");
+}
+
 static void a_run_names_the_leader_throttle_that_slows_it(void **state)
 {
 	start_run();
@@ -177,6 +191,7 @@ static void a_cancel_without_an_original_in_sync_is_refused(void **state)
 static const struct CMUnitTest tests[] = {
 	TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 	TEST(a_run_says_what_it_needs),
+	TEST(only_a_lost_broker_or_move_is_a_reason_to_close_a_run),
 	TEST(a_run_names_the_leader_throttle_that_slows_it),
 	TEST(a_run_names_the_copy_that_producers_outrun),
 	TEST(a_run_says_that_it_restored_an_earlier_throttle),

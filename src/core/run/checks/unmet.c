@@ -250,3 +250,39 @@ bool run_may_close(const struct run *run, const struct cluster *cl, struct err *
 	}
 	return true;
 }
+
+static bool is_lost(const struct cluster *cl, int32_t id)
+{
+	const struct broker *br = cluster_broker_find(cl, id);
+
+	return cluster_broker_alive(cl, id) == KNOW_ABSENT ||
+		(br && cluster_broker_is_silent(cl, br));
+}
+
+static int32_t first_lost(const struct cluster *cl, const struct plan_entry *entry)
+{
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (is_lost(cl, entry->replicas[i]))
+			return entry->replicas[i];
+	return BROKER_NONE;
+}
+
+int32_t run_lost_broker(const struct run *run, const struct cluster *cl)
+{
+	int32_t lost = BROKER_NONE;
+
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (!run->rates[i].is_restored && is_lost(cl, run->rates[i].broker))
+			return run->rates[i].broker;
+	for (size_t i = 0; lost == BROKER_NONE && i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+
+		if (part->state == PART_WAITING || part->state >= PART_DONE)
+			continue;
+		if (!part->has_arrived)
+			lost = first_lost(cl, &part->original);
+		if (lost == BROKER_NONE)
+			lost = first_lost(cl, &part->target);
+	}
+	return lost;
+}
