@@ -1,99 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The rules of the goals in clusters with faults. tests/bench/goalbench measures their quality. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-
-#include <cmocka.h>
-
-#include "base/str.h"
-#include "core/goals/goal.h"
-#include "tests/lib/fixture_plan.h"
+/* The rules that the goals keep, also in clusters with faults. */
+#include "goal_world.h"
 #include "tests/lib/unit.h"
-
-static struct fixture_plan *fp;
-static struct plan *plan;
-static struct strset selection;
-static struct replica_name replicas[2];
-static size_t n_replicas;
-static bool adds; /* to the last plan */
-
-static int clean_up(void **state)
-{
-	(void)state;
-	if (fp)
-		fixture_plan_free(&fp);
-	plan_free(&plan);
-	strset_fini(&selection);
-	n_replicas = 0;
-	adds = false;
-	return 0;
-}
-
-/* One letter per broker: its rack, or "-". Topic t gets the assignment. */
-static void given(const char *racks, const char *assignment, int64_t bytes)
-{
-	static const char *const names[] = { "a", "b", "c" };
-
-	fp = fixture_plan_new((int)strlen(racks));
-	for (int i = 0; racks[i]; i++)
-		fixture_plan_broker(fp, i + 1)->rack =
-			racks[i] == '-' ? NULL : names[racks[i] - 'a'];
-	fixture_plan_topic(fp, "t", assignment, bytes);
-}
-
-static struct fixture_partition *partition(int32_t id)
-{
-	return fixture_plan_partition(fp, "t", id);
-}
-
-static void make(enum goal_kind kind, const char *arg)
-{
-	struct goal goal;
-
-	if (!adds) {
-		plan_free(&plan);
-		plan = plan_new();
-	}
-	plan->n_findings = 0;
-	assert_true(goal_parse(&goal, kind, arg, plan->ar, NULL));
-	goal.replicas = replicas;
-	goal.n_replicas = n_replicas;
-	goal.topics = selection.n ? &selection : NULL;
-	goal_plan(plan, &goal, &(struct plan_facts){ .cl = fixture_plan_apply(fp) });
-}
-
-/* Entries as "t0=1,2/d2", then findings as "warning:kind". */
-static void expect(enum goal_kind kind, const char *arg, const char *expected)
-{
-	struct strbuf text;
-
-	make(kind, arg);
-	strbuf_init(&text);
-	for (size_t e = 0; e < plan->n; e++) {
-		const struct plan_entry *entry = &plan->v[e];
-
-		strbuf_printf(&text, " %.1s%d", entry->topic, entry->partition);
-		for (size_t i = 0; i < entry->n_replicas; i++)
-			strbuf_printf(&text, "%c%d%s", i ? ',' : '=', entry->replicas[i],
-				plan_dir(entry, i) ? plan_dir(entry, i) : "");
-	}
-	for (size_t i = 0; i < plan->n_findings; i++)
-		strbuf_printf(&text, " %s:%s", severity_name(plan->findings[i].severity),
-			plan->findings[i].kind);
-	assert_string_equal(text.s + 1, expected);
-	strbuf_fini(&text);
-}
-
-/* How many entries have the broker among their first `n` replicas. */
-static int entries_with(int32_t broker, size_t n)
-{
-	int count = 0;
-
-	for (size_t i = 0; i < plan->n; i++)
-		count += ids_has(plan->v[i].replicas, n, broker);
-	return count;
-}
 
 static void malformed_arguments_are_refused(void **state)
 {
@@ -202,33 +110,6 @@ static void rack_spread_comes_before_balance(void **state)
 	expect(GOAL_DRAIN, "1", "t0=2,4 warning:rack-unknown");
 }
 
-static void empty_partitions_spread_by_count(void **state)
-{
-	(void)state;
-	given("----", "1 1 1 1 1 1 2 3 4", 0);
-	partition(6)->bytes = partition(7)->bytes = 1000;
-	make(GOAL_DRAIN, "1");
-	for (int id = 2; id <= 4; id++)
-		assert_int_equal(entries_with(id, 1), 2);
-}
-
-static void empty_partitions_spread_over_log_dirs_too(void **state)
-{
-	(void)state;
-	given("--", "1 1 1 2/d2", 0);
-	fixture_plan_dirs(fp, 2, 10000);
-	partition(3)->bytes = 10;
-	expect(GOAL_DRAIN, "1", "t0=2/d1 t1=2/d2 t2=2/d1");
-}
-
-static void replicas_are_counted_if_a_broker_reports_no_sizes(void **state)
-{
-	(void)state;
-	given("---", "1 2 3 3", 10);
-	fixture_plan_broker(fp, 3)->n_dirs = 0;
-	expect(GOAL_DRAIN, "1", "t0=2 warning:planned-by-count");
-}
-
 static void a_dir_that_reports_an_error_is_not_called_full(void **state)
 {
 	(void)state;
@@ -267,45 +148,6 @@ static void the_only_packing_may_be_an_uneven_one(void **state)
 		fixture_plan_broker(fp, i + 2)->volume[0] = (sizes[7 + i] + rooms[i]) * 10000;
 	make(GOAL_DRAIN, "1");
 	assert_int_equal(plan->n_findings, 0);
-}
-
-static void a_new_broker_gets_small_replicas_if_no_others_may_move(void **state)
-{
-	given("---", "1,2 2,1 1,2 2,1", 1);
-	fixture_plan_topic(fp, "u", "1,2 2,1 1,2 2,1 1,2 2,1 1,2 2,1", 1000000);
-	make(GOAL_ADD, "3 --exclude-topic u");
-	assert_int_equal(entries_with(3, 2), 4);
-}
-
-static void a_drain_heaps_no_small_replicas_on_a_light_broker(void **state)
-{
-	given("----", "1 1 1 1 1 1 1 1 1 1 1 1", 100);
-	fixture_plan_topic(fp, "u", "2 2 2 2 2 2 3 3 3 3 3 3", 1000);
-	fixture_plan_topic(fp, "v", "4 4 4 4 4 4", 500);
-	make(GOAL_DRAIN, "1");
-	assert_in_range(entries_with(4, 1), 4, 5);
-}
-
-static void a_small_selected_topic_gets_even_next_to_a_large_one(void **state)
-{
-	given("--", "1 1 1 1", 1);
-	for (int i = 0; i < 4; i++)
-		partition(i)->bytes = 10 * (i + 1);
-	fixture_plan_topic(fp, "u", "1 2", 1000000000);
-	strset_fill(&selection, (const char *[]){ "t" }, 1);
-	make(GOAL_REBALANCE, "");
-	assert_int_equal(entries_with(2, 1), 2);
-}
-
-static void a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes(void **state)
-{
-	(void)state;
-	given("--", "1 2", 10);
-	fixture_plan_dirs(fp, 2, 0);
-	expect(GOAL_DRAIN, "1", "t0=2/d2");
-	fixture_plan_dirs(fp, 2, 1000);
-	fixture_plan_broker(fp, 2)->volume[0] = 2000;
-	expect(GOAL_DRAIN, "1", "t0=2/d1");
 }
 
 static void a_long_topic_name_gets_no_dir(void **state)
@@ -413,33 +255,6 @@ static void racks_are_fixed_only_where_another_rack_has_room(void **state)
 	expect(GOAL_FIX_RACKS, "", "warning:racks-not-fixed info:nothing-to-do");
 }
 
-static void leaders_pass_along_a_chain_but_not_to_a_lagging_replica(void **state)
-{
-	(void)state;
-	given("---", "1 1,2 2,3", 10);
-	expect(GOAL_SPREAD_LEADERS, "", "t1=2,1 t2=3,2");
-	partition(2)->out_of_sync = 2;
-	expect(GOAL_SPREAD_LEADERS, "", "info:nothing-to-do");
-}
-
-static void a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions(void **state)
-{
-	(void)state;
-	given("---", "1,2 2,1 1,2", 10);
-	fixture_plan_topic(fp, "u", "2,1 1,2 2,1", 0);
-	make(GOAL_ADD, "3");
-	assert_int_equal(entries_with(3, 2), 4);
-	assert_int_equal(entries_with(3, 1), 2);
-}
-
-static void a_balance_comes_as_near_as_it_can(void **state)
-{
-	(void)state;
-	given("--", "1 1", 10);
-	partition(0)->bytes = 1000;
-	expect(GOAL_ADD, "2", "t1=2");
-}
-
 static void dir_moves_on_two_brokers_share_an_entry(void **state)
 {
 	(void)state;
@@ -447,40 +262,6 @@ static void dir_moves_on_two_brokers_share_an_entry(void **state)
 	fixture_plan_dirs(fp, 2, 0);
 	partition(0)->bytes = 101;
 	expect(GOAL_BALANCE_DIRS, "2,1", "t1=1/d2,2/d2");
-}
-
-static void given_in_two_dirs(const char *assignment, const int64_t *sizes)
-{
-	given("-", assignment, 1);
-	fixture_plan_dirs(fp, 2, 0);
-	for (int i = 0; sizes[i] > 0; i++)
-		partition(i)->bytes = sizes[i];
-}
-
-static void no_replicas_swap_for_a_negligible_gain(void **state)
-{
-	given_in_two_dirs("1 1 1 1/d2 1/d2 1/d2 1/d2",
-		(int64_t[]){ 1002532, 1002288, 1161, 3006470, 1002470, 1002348, 1161, 0 });
-	expect(GOAL_BALANCE_DIRS, "1", "t4=1/d1");
-}
-
-static void a_replica_changes_its_broker_only_for_a_real_gain(void **state)
-{
-	given("--", "1 2 2", 1000000);
-	partition(1)->bytes = 1000060;
-	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
-	partition(1)->bytes = 1200000;
-	expect(GOAL_REBALANCE, "", "t2=1");
-}
-
-static void a_replica_that_is_moving_between_dirs_counts_at_its_target(void **state)
-{
-	(void)state;
-	given("-", "1 1", 100);
-	fixture_plan_dirs(fp, 2, 0);
-	partition(0)->future = 1;
-	expect(GOAL_BALANCE_DIRS, "1", "info:nothing-to-do");
-	expect(GOAL_DRAIN_DIR, "1:/d1", "t1=1/d2 warning:left-out");
 }
 
 static void absurd_sizes_count_as_unknown(void **state)
@@ -521,19 +302,6 @@ static void an_unknown_rack_is_not_called_missing(void **state)
 	assert_non_null(strstr(plan->findings[0].text, "is unknown"));
 }
 
-static void the_totals_of_the_leaders_come_second_to_a_selected_topic(void **state)
-{
-	(void)state;
-	given("--", "1,2 1,2 1,2", 10);
-	fixture_plan_topic(fp, "u", "1,2", 10);
-	strset_fill(&selection, (const char *[]){ "u" }, 1);
-	expect(GOAL_SPREAD_LEADERS, "", "u0=2,1");
-	fixture_plan_topic(fp, "u", "1,2 1,2", 10);
-	make(GOAL_SPREAD_LEADERS, "");
-	assert_int_equal(plan->n, 1);
-	assert_int_equal(entries_with(2, 1), 1);
-}
-
 static void a_dropped_preferred_leader_is_followed_by_an_in_sync_replica(void **state)
 {
 	(void)state;
@@ -542,8 +310,6 @@ static void a_dropped_preferred_leader_is_followed_by_an_in_sync_replica(void **
 	partition(0)->out_of_sync = 2;
 	expect(GOAL_FACTOR, "2", "t0=1,3");
 }
-
-#define TEST(claim) cmocka_unit_test_teardown(claim, clean_up)
 
 static void a_goal_avoids_a_broker_with_an_old_copy(void **state)
 {
@@ -557,20 +323,6 @@ static void a_goal_avoids_a_broker_with_an_old_copy(void **state)
 	assert_non_null(strstr(plan->findings[0].text, "--reuse-old-copies"));
 }
 
-static void balancing_leaves_an_unnamed_empty_broker_empty(void **state)
-{
-	(void)state;
-	given("----", "1 1 1 2 2 2", 10);
-	make(GOAL_ADD, "3");
-	assert_int_equal(entries_with(3, 1), 2);
-	assert_int_equal(entries_with(4, 1), 0);
-	assert_false(plan_has_finding(plan, SEVERITY_WARNING));
-	fixture_plan_topic(fp, "t", "1,2 1,2 1,2 1,2 1,2 1,2", 10);
-	make(GOAL_SPREAD_LEADERS, "");
-	assert_int_equal(entries_with(2, 1), 3);
-	assert_false(plan_has_finding(plan, SEVERITY_WARNING));
-}
-
 static void a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion(void **state)
 {
 	(void)state;
@@ -581,57 +333,9 @@ static void a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion(v
 	assert_non_null(strstr(plan->findings[0].text, "waiting for broker 2"));
 }
 
-static void select_topic(const char *name)
-{
-	strset_fill(&selection, &name, 1);
-}
-
-/* How many partitions of the topic have the broker among their first `n` replicas after the plan.
- */
-static int ends_with(const char *topic, int32_t broker, size_t n)
-{
-	const struct topic *tp = cluster_topic_find(fixture_plan_apply(fp), topic);
-	int count = 0;
-
-	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
-		const struct plan_entry *entry = plan_find(plan, topic, pt->id);
-
-		count += ids_has(entry ? entry->replicas : pt->ids, n, broker);
-	}
-	return count;
-}
-
-static void the_leaders_of_a_selected_topic_are_spread_although_the_totals_are_even(void **state)
-{
-	(void)state;
-	given("---", "2,1 2,1 2,1 3,1 3,1 3,1", 10);
-	fixture_plan_topic(fp, "hot", "1,2,3 1,2,3 1,2,3", 10);
-	select_topic("hot");
-	make(GOAL_SPREAD_LEADERS, "");
-	for (int32_t id = 1; id <= 3; id++)
-		assert_int_equal(ends_with("hot", id, 1), 1);
-}
-
-static void a_new_broker_gets_only_its_share_of_a_selected_topic(void **state)
-{
-	(void)state;
-	given("----", "1,2,3 1,2,3 1,2,3", 1000);
-	fixture_plan_topic(fp, "hot", "1,2 2,3 3,1 1,2 2,3 3,1", 10);
-	select_topic("hot");
-	make(GOAL_ADD, "4");
-	for (int32_t id = 1; id <= 4; id++)
-		assert_int_equal(ends_with("hot", id, 2), 3);
-}
-
 static void select_replica(int32_t id, int32_t broker)
 {
 	replicas[n_replicas++] = (struct replica_name){ "t", id, broker };
-}
-
-static void set_sizes(const int64_t *bytes, int n)
-{
-	for (int i = 0; i < n; i++)
-		partition(i)->bytes = bytes[i];
 }
 
 static void the_text_of_a_goal_keeps_its_limits(void **state)
@@ -713,134 +417,6 @@ static void limits_choose_the_targets_and_the_topics(void **state)
 	expect(GOAL_FACTOR, "2 --to 3", "u0=1,3");
 }
 
-static void a_rebalance_keeps_to_its_limits(void **state)
-{
-	given("----", "1 1 1 1 1 1 1 2 3", 10);
-	make(GOAL_REBALANCE, "");
-	assert_int_equal(plan->n, 4);
-	assert_int_equal(entries_with(4, 1), 0);
-	make(GOAL_REBALANCE, "--exclude-brokers 3");
-	assert_int_equal(entries_with(2, 1), 3);
-	assert_int_equal(plan->n, 3);
-	make(GOAL_REBALANCE, "--max-bytes 25");
-	assert_int_equal(plan->n, 2);
-	make(GOAL_REBALANCE, "--tolerance 100");
-	assert_int_equal(plan->n, 1);
-	make(GOAL_REBALANCE, "--to 4");
-	assert_int_equal(entries_with(4, 1), plan->n);
-	assert_true(plan->n > 0);
-	clean_up(state);
-	given("--", "1 1 1 2", 10);
-	fixture_plan_broker(fp, 1)->n_dirs = 0;
-	expect(GOAL_REBALANCE, "--max-bytes 25", "error:sizes-unknown warning:planned-by-count");
-}
-
-static void selected_topics_of_one_partition_even_out_the_totals(void **state)
-{
-	given("--", "1", 10);
-	fixture_plan_topic(fp, "u", "1", 10);
-	strset_fill(&selection, (const char *[]){ "t", "u" }, 2);
-	make(GOAL_ADD, "2");
-	assert_int_equal(plan->n, 1);
-}
-
-static void each_selected_topic_becomes_even_although_the_totals_are(void **state)
-{
-	given("--", "1 1 1 1", 10);
-	fixture_plan_topic(fp, "u", "2 2 2 2", 10);
-	fixture_plan_topic(fp, "v", "2 2 2 2", 0);
-	expect(GOAL_REBALANCE, "--exclude-topic v", "info:nothing-to-do");
-	strset_fill(&selection, (const char *[]){ "t", "u", "v" }, 3);
-	make(GOAL_REBALANCE, "");
-	assert_int_equal(ends_with("t", 1, 1), 2);
-	assert_int_equal(ends_with("u", 1, 1), 2);
-	assert_int_equal(ends_with("v", 1, 1), 2);
-	assert_int_equal(plan->n_findings, 0);
-}
-
-static int random_below(int n)
-{
-	static uint32_t state;
-
-	state = state * 1664525 + 1013904223;
-	return (int)(state >> 16) % n;
-}
-
-static void assert_even(const char *topic, int n_brokers, size_t n_first)
-{
-	int least = INT32_MAX, most = 0;
-
-	for (int32_t id = 1; id <= n_brokers; id++) {
-		int n = ends_with(topic, id, n_first);
-
-		least = n < least ? n : least;
-		most = n > most ? n : most;
-	}
-	assert_in_range(most - least, 0, 1);
-}
-
-static void random_topics_end_with_even_replicas_and_leaders(void **state)
-{
-	static const char *const names[] = { "t", "u", "v" };
-
-	for (int trial = 0; trial < 10; trial++) {
-		int n_brokers = 4 + random_below(7), factor = 1 + random_below(3);
-
-		fp = fixture_plan_new(n_brokers);
-		for (int32_t id = 1; id < n_brokers; id++)
-			*fixture_plan_partition(fp, "other", id - 1) =
-				(struct fixture_partition){ { id }, .n_replicas = 1,
-					.bytes = random_below(5000) };
-		for (int t = 0; t < 3; t++)
-			for (int p = random_below(20); p >= 0; p--) {
-				struct fixture_partition *pt =
-					fixture_plan_partition(fp, names[t], p);
-
-				*pt = (struct fixture_partition){ .bytes = 100 * t };
-				for (int first = random_below(3); pt->n_replicas < factor;
-					pt->n_replicas++)
-					pt->replicas[pt->n_replicas] =
-						1 + (first + pt->n_replicas) % 3;
-			}
-		strset_fill(&selection, names, 3);
-		make(GOAL_ADD,
-			(const char *[]){ "4", "5", "6", "7", "8", "9", "10" }[n_brokers - 4]);
-		for (int t = 0; t < 3; t++) {
-			assert_even(names[t], n_brokers, (size_t)factor);
-			assert_even(names[t], n_brokers, 1);
-		}
-		clean_up(state);
-	}
-}
-
-static void a_topic_is_even_by_bytes_unless_its_partitions_are_alike(void **state)
-{
-	given("--", "1 1 1 2", 100);
-	select_topic("t");
-	set_sizes((int64_t[]){ 100, 100, 100, 300 }, 4);
-	expect(GOAL_REBALANCE, "", "info:leaders-not-balanced info:nothing-to-do");
-	clean_up(state);
-	given("--", "1 1 2", 100);
-	fixture_plan_topic(fp, "u", "2", 100);
-	select_topic("t");
-	set_sizes((int64_t[]){ 103, 102, 100 }, 3);
-	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
-}
-
-static void a_topic_moves_evenly_to_brokers_and_keeps_what_is_there(void **state)
-{
-	given("----", "1 1 3 2", 10);
-	fixture_plan_topic(fp, "u", "4 4 4", 1000);
-	select_topic("t");
-	make(GOAL_TO, "2,4");
-	assert_int_equal(plan->n, 3);
-	assert_int_equal(ends_with("t", 4, 1), 2);
-	fixture_plan_topic(fp, "t", "1,3 1,3 3,1 3,1", 10);
-	make(GOAL_TO, "2,4");
-	assert_int_equal(ends_with("t", 4, 1), 2);
-	expect(GOAL_TO, "2", "error:cannot-place");
-}
-
 static void a_demoted_broker_goes_last_and_in_sync_replicas_lead(void **state)
 {
 	given("---", "3,1,2 3,1,2 1,3,2 2,1,3 3,1,2 3", 10);
@@ -862,14 +438,6 @@ static void a_replica_in_an_offline_dir_neither_leads_nor_stays(void **state)
 	expect(GOAL_DEMOTE, "1", "t0=3,2,1 t1=3,2,1");
 	make(GOAL_FACTOR, "1");
 	assert_int_equal(entries_with(2, 1), 0);
-}
-
-static void a_balance_of_one_broker_is_not_called_met(void **state)
-{
-	given("--", "1,2 1,2 1", 10);
-	expect(GOAL_REBALANCE, "--exclude-brokers 1,2", "warning:not-balanced info:nothing-to-do");
-	expect(GOAL_SPREAD_LEADERS, "--exclude-brokers 1",
-		"warning:not-balanced info:nothing-to-do");
 }
 
 static void a_smaller_factor_makes_no_excluded_broker_the_leader(void **state)
@@ -921,21 +489,6 @@ static void all_is_a_size_in_any_case(void **state)
 	given("--", "1", 10);
 	expect(GOAL_FREE, "1:/d1= ALL ", "t0=2");
 	assert_string_equal(plan->goal.text, "free 1:/d1=all");
-}
-
-/* Brokers 4 to 6 lower the mean, and can't take a leader. */
-static void leaders_end_even_outside_the_band_too(void **state)
-{
-	given("------", "3,1,2 3,1,2 3,1,2 3,1,2 3,1 3,1 3,1 3,1 1 2 4 5 6", 10);
-	make(GOAL_DEMOTE, "3");
-	assert_int_equal(ends_with("t", 1, 1), 5);
-	clean_up(state);
-	given("-----", "1,2 1,2 1,2 1,2 1,2 1,2 1,2 1,2 1,2 1,2 3 4 5", 10);
-	make(GOAL_SPREAD_LEADERS, NULL);
-	assert_int_equal(ends_with("t", 1, 1), 5);
-	select_topic("t");
-	make(GOAL_SPREAD_LEADERS, NULL);
-	assert_int_equal(ends_with("t", 1, 1), 5);
 }
 
 static void lost_replicas_are_replaced_if_a_leader_remains(void **state)
@@ -1006,46 +559,6 @@ static void a_goal_moves_only_the_selected_replicas(void **state)
 	expect(GOAL_TO, "2,4", "t1=2,4");
 }
 
-static void an_unreachable_balance_is_not_called_met(void **state)
-{
-	given("--", "1 2 2", 1000);
-	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
-	assert_null(strstr(plan->findings->text, "already met"));
-	partition(0)->bytes = 2000;
-	expect(GOAL_REBALANCE, "", "info:nothing-to-do");
-	assert_non_null(strstr(plan->findings->text, "already met"));
-}
-
-static void a_balance_copies_nothing_that_would_stop_its_clients(void **state)
-{
-	given("---", "1 1 1 2 2 2", 10);
-	fixture_plan_topic(fp, "u", "1,2 2,1 1,2", 10);
-	for (int32_t id = 1; id <= 3; id++)
-		fixture_plan_broker(fp, id)->min_isr = 2;
-	make(GOAL_ADD, "3");
-	assert_int_equal(ends_with("t", 3, 1), 0);
-	assert_int_equal(ends_with("u", 3, 2), 3);
-	assert_non_null(strstr(plan->findings->text, "6 partitions with fewer replicas than"));
-	for (int32_t id = 1; id <= 3; id++)
-		fixture_plan_broker(fp, id)->version = "3.6";
-	make(GOAL_ADD, "3");
-	assert_int_equal(plan->n_findings, 0);
-}
-
-static void the_small_copies_of_a_topic_take_turns_in_the_log_dirs(void **state)
-{
-	int n_in_first = 0;
-
-	given("--", "1 1 1 1 1 1 1 1", 10);
-	fixture_plan_dirs(fp, 2, 0);
-	fixture_plan_topic(fp, "u", "2/d2 2/d2 2/d2 2/d2 2/d2 2/d2 2/d2 2/d2", 100000);
-	make(GOAL_DRAIN, "1");
-	for (size_t i = 0; i < plan->n; i++)
-		n_in_first += str_same(plan_dir(&plan->v[i], 0), "/d1");
-	assert_int_equal(plan->n, 8);
-	assert_int_equal(n_in_first, 4);
-}
-
 static void a_replica_that_stays_leads_after_a_drain_if_it_is_in_sync(void **state)
 {
 	given("---", "1,2", 10);
@@ -1053,48 +566,6 @@ static void a_replica_that_stays_leads_after_a_drain_if_it_is_in_sync(void **sta
 	expect(GOAL_REPLACE, "1=3", "t0=3,2");
 	partition(0)->out_of_sync = 1 << 1;
 	expect(GOAL_DRAIN, "1", "t0=3,2");
-}
-
-static void new_leaders_even_out_the_bytes_that_they_lead(void **state)
-{
-	given("--", "1,2 1,2", 1000);
-	fixture_plan_topic(fp, "u", "2,1 2,1", 1);
-	make(GOAL_SPREAD_LEADERS, "");
-	assert_int_equal(ends_with("t", 1, 1), 1);
-	assert_int_equal(ends_with("u", 1, 1), 1);
-}
-
-/* Why the drain of broker 1 gives the first partition of topic t to this broker. */
-static enum plan_reason reason_for(int32_t broker)
-{
-	struct plan_marks reasons = { 0 };
-	struct goal goal;
-
-	plan_free(&plan);
-	plan = plan_new();
-	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", plan->ar, NULL));
-	goal_plan_around(
-		plan, &goal, &(struct plan_facts){ .cl = fixture_plan_apply(fp) }, NULL, &reasons);
-	enum plan_reason reason = plan_marks_reason(&reasons, "t", 0, broker);
-
-	mem_free(&reasons.v);
-	return reason;
-}
-
-static void a_copy_has_the_reason_that_chose_its_broker(void **state)
-{
-	given("----", "4,1", 1000);
-	fixture_plan_topic(fp, "u", "2", 9000);
-	fixture_plan_topic(fp, "v", "3", 5000);
-	assert_int_equal(reason_for(3), REASON_EVEN_BYTES);
-	partition(0)->bytes = 1;
-	fixture_plan_topic(fp, "v", "3 3 3 3", 1000);
-	assert_int_equal(reason_for(2), REASON_EVEN_COUNTS);
-	clean_up(state);
-	given("----", "4,1 4,2 4,2 4,2 4,2 4,2 4,3 4,3", 1000);
-	fixture_plan_topic(fp, "u", "3", 1000);
-	fixture_plan_topic(fp, "v", "3 3", 1000);
-	assert_int_equal(reason_for(3), REASON_EVEN_TOPIC);
 }
 
 static void a_second_goal_starts_where_the_first_ends(void **state)
@@ -1112,11 +583,6 @@ static void a_second_goal_starts_where_the_first_ends(void **state)
 static const struct CMUnitTest tests[] = {
 	TEST(malformed_arguments_are_refused),
 	TEST(a_plan_records_its_goal_and_origin),
-	TEST(the_leaders_of_a_selected_topic_are_spread_although_the_totals_are_even),
-	TEST(a_new_broker_gets_only_its_share_of_a_selected_topic),
-	TEST(a_goal_avoids_a_broker_with_an_old_copy),
-	TEST(balancing_leaves_an_unnamed_empty_broker_empty),
-	TEST(a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion),
 	TEST(a_goal_that_does_not_fit_the_cluster_is_an_error),
 	TEST(no_goal_chooses_a_cordoned_log_dir),
 	TEST(a_cordoned_broker_only_loses_replicas),
@@ -1124,16 +590,9 @@ static const struct CMUnitTest tests[] = {
 	TEST(brokers_that_are_down_or_have_an_offline_dir_receive_nothing),
 	TEST(a_dead_broker_is_drained_with_its_leaderless_partitions),
 	TEST(rack_spread_comes_before_balance),
-	TEST(empty_partitions_spread_by_count),
-	TEST(empty_partitions_spread_over_log_dirs_too),
-	TEST(replicas_are_counted_if_a_broker_reports_no_sizes),
 	TEST(a_dir_that_reports_an_error_is_not_called_full),
 	TEST(tight_disks_are_packed_where_largest_first_fails),
 	TEST(the_only_packing_may_be_an_uneven_one),
-	TEST(a_new_broker_gets_small_replicas_if_no_others_may_move),
-	TEST(a_drain_heaps_no_small_replicas_on_a_light_broker),
-	TEST(a_small_selected_topic_gets_even_next_to_a_large_one),
-	TEST(a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes),
 	TEST(a_long_topic_name_gets_no_dir),
 	TEST(a_drain_reports_all_that_it_leaves_out),
 	TEST(only_selected_topics_move),
@@ -1145,50 +604,32 @@ static const struct CMUnitTest tests[] = {
 	TEST(limits_decide_among_healthy_replicas),
 	TEST(a_smaller_factor_keeps_the_last_member_of_the_isr),
 	TEST(racks_are_fixed_only_where_another_rack_has_room),
-	TEST(leaders_pass_along_a_chain_but_not_to_a_lagging_replica),
-	TEST(a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions),
-	TEST(a_balance_comes_as_near_as_it_can),
 	TEST(dir_moves_on_two_brokers_share_an_entry),
-	TEST(no_replicas_swap_for_a_negligible_gain),
-	TEST(a_replica_changes_its_broker_only_for_a_real_gain),
-	TEST(a_replica_that_is_moving_between_dirs_counts_at_its_target),
 	TEST(absurd_sizes_count_as_unknown),
 	TEST(optional_moves_leave_partitions_with_a_dead_replica_alone),
 	TEST(a_broker_with_unknown_disks_is_the_last_choice),
 	TEST(an_unknown_rack_is_not_called_missing),
-	TEST(the_totals_of_the_leaders_come_second_to_a_selected_topic),
 	TEST(a_dropped_preferred_leader_is_followed_by_an_in_sync_replica),
+	TEST(a_goal_avoids_a_broker_with_an_old_copy),
+	TEST(a_topic_that_is_left_out_names_the_broker_that_blocks_its_deletion),
 	TEST(the_text_of_a_goal_keeps_its_limits),
 	TEST(several_goals_are_summed_up),
 	TEST(a_selection_or_an_undo_drains_no_broker),
 	TEST(a_foreign_text_stays_and_demands_nothing),
 	TEST(limits_must_fit_the_cluster),
 	TEST(limits_choose_the_targets_and_the_topics),
-	TEST(a_rebalance_keeps_to_its_limits),
-	TEST(selected_topics_of_one_partition_even_out_the_totals),
-	TEST(each_selected_topic_becomes_even_although_the_totals_are),
-	TEST(random_topics_end_with_even_replicas_and_leaders),
-	TEST(a_topic_is_even_by_bytes_unless_its_partitions_are_alike),
-	TEST(a_topic_moves_evenly_to_brokers_and_keeps_what_is_there),
 	TEST(a_demoted_broker_goes_last_and_in_sync_replicas_lead),
 	TEST(a_replica_in_an_offline_dir_neither_leads_nor_stays),
-	TEST(a_balance_of_one_broker_is_not_called_met),
 	TEST(a_smaller_factor_makes_no_excluded_broker_the_leader),
 	TEST(freeing_space_leaves_partitions_with_a_cordoned_replica),
 	TEST(a_list_that_changes_loses_its_cordoned_replica),
 	TEST(a_refusal_names_the_cordoned_broker_that_could_help),
 	TEST(all_is_a_size_in_any_case),
-	TEST(leaders_end_even_outside_the_band_too),
 	TEST(lost_replicas_are_replaced_if_a_leader_remains),
 	TEST(space_is_freed_with_the_fewest_bytes),
 	TEST(space_is_freed_into_other_dirs_and_then_onto_other_brokers),
 	TEST(a_goal_moves_only_the_selected_replicas),
-	TEST(an_unreachable_balance_is_not_called_met),
-	TEST(a_balance_copies_nothing_that_would_stop_its_clients),
-	TEST(the_small_copies_of_a_topic_take_turns_in_the_log_dirs),
 	TEST(a_replica_that_stays_leads_after_a_drain_if_it_is_in_sync),
-	TEST(new_leaders_even_out_the_bytes_that_they_lead),
-	TEST(a_copy_has_the_reason_that_chose_its_broker),
 	TEST(a_second_goal_starts_where_the_first_ends),
 };
 
