@@ -58,5 +58,17 @@ void shares_divide(const struct shares *sh, double *out);
 void shares_clear(struct shares *sh);
 /* The same without racks, for leaders. */
 void shares_divide_evenly(const struct share_node *nodes, int n, int64_t total, double *out);
+/* The same without limits, for log dirs. Writes only the shares of the nodes that take part. */
+void shares_divide_by_weight(const struct share_node *nodes, int n, double total, double *out);
+
+/* How far some nodes are from their shares. */
+struct share_gap {
+	double margin;        /* the part of a share by which a node may differ from it */
+	double surplus, lack; /* beyond the margin */
+};
+
+void share_gap_add(struct share_gap *gap, int64_t value, double share);
+/* The least that must move to close the gap, if replicas could be cut into pieces. */
+double share_gap_least_change(const struct share_gap *gap);
 
 #endif

@@ -198,17 +198,17 @@ static void aim_at_totals(struct aims *am)
 static void divide_among_disks(const struct node *node, double share, struct score_row *row)
 {
 	struct share_node *dirs = mem_array((size_t)node->n_disks, sizeof(*dirs));
-	double sum = 0;
+	double *ideals = mem_array((size_t)node->n_disks, sizeof(*ideals));
 
 	for (int d = 0; d < node->n_disks; d++)
 		dirs[d] = (struct share_node){
 			.rack = d, .takes_part = true, .disks = node->disks[d].volume
 		};
 	shares_fit_dirs(dirs, node->n_disks, (int64_t)share);
+	shares_divide_by_weight(dirs, node->n_disks, share, ideals);
 	for (int d = 0; d < node->n_disks; d++)
-		sum += dirs[d].weight;
-	for (int d = 0; d < node->n_disks; d++)
-		row->v[d].ideal = share * dirs[d].weight / sum;
+		row->v[d].ideal = ideals[d];
+	mem_free(&ideals);
 	mem_free(&dirs);
 }
 

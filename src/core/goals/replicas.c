@@ -85,20 +85,14 @@ static void keep_or_undo(struct score *sc, bool is_worth_it)
 		score_undo(sc);
 }
 
-/* The least that could bring the row into its bands, if replicas could be cut into pieces. */
 static double least_change(const struct score *sc, const struct score_row *row)
 {
-	double margin = measure_margin(row->measure, sc->pm->tolerance);
-	double surplus = 0;
-	double lack = 0;
+	struct share_gap gap = { .margin = measure_margin(row->measure, sc->pm->tolerance) };
 
-	for (const struct score_tally *tally = row->v; tally < row->v + row->n; tally++) {
-		if (tally->per_ideal == 0)
-			continue;
-		surplus += MAX((double)tally->value - tally->ideal * (1 + margin), 0);
-		lack += MAX(tally->ideal * (1 - margin) - (double)tally->value, 0);
-	}
-	return MAX(surplus, lack);
+	for (const struct score_tally *tally = row->v; tally < row->v + row->n; tally++)
+		if (tally->per_ideal != 0)
+			share_gap_add(&gap, tally->value, tally->ideal);
+	return share_gap_least_change(&gap);
 }
 
 /* Adds the row for MEASURE_COPIED or MEASURE_MOVES. `of` has the same unit. */

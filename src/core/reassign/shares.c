@@ -352,3 +352,28 @@ void shares_divide_evenly(const struct share_node *nodes, int n, int64_t total, 
 	shares_divide(sh, out);
 	shares_free(&sh);
 }
+
+void shares_divide_by_weight(const struct share_node *nodes, int n, double total, double *out)
+{
+	double weights = 0;
+
+	for (int i = 0; i < n; i++)
+		if (nodes[i].takes_part)
+			weights += nodes[i].weight;
+	for (int i = 0; weights > 0 && i < n; i++)
+		if (nodes[i].takes_part)
+			out[i] = total * nodes[i].weight / weights;
+}
+
+/* ---- the gap ---- */
+
+void share_gap_add(struct share_gap *gap, int64_t value, double share)
+{
+	gap->surplus += MAX((double)value - share * (1 + gap->margin), 0);
+	gap->lack += MAX(share * (1 - gap->margin) - (double)value, 0);
+}
+
+double share_gap_least_change(const struct share_gap *gap)
+{
+	return MAX(gap->surplus, gap->lack);
+}

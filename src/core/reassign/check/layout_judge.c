@@ -264,19 +264,15 @@ static void judge(struct plan_layout *lay, const struct layout_gauge *gauge)
 /* The least that must move to bring the places from `first` to `end` within `slack`. */
 static double needed_moves(const struct layout_gauge *gauge, int first, int end, double slack)
 {
-	double surplus = 0;
-	double lack = 0;
+	struct share_gap gap = { .margin = slack };
 
 	for (int i = first; i < end; i++) {
 		double ideal = gauge->ideals[LAYOUT_AFTER][i];
-		double value = (double)gauge->values[LAYOUT_BEFORE][i];
 
-		if (ideal < 0)
-			continue;
-		surplus += MAX(value - ideal * (1 + slack), 0);
-		lack += MAX(ideal * (1 - slack) - value, 0);
+		if (ideal >= 0)
+			share_gap_add(&gap, gauge->values[LAYOUT_BEFORE][i], ideal);
 	}
-	return MAX(surplus, lack);
+	return share_gap_least_change(&gap);
 }
 
 static double needed_for(const struct plan_layout *lay, const struct layout_gauge *gauge)
@@ -506,7 +502,6 @@ static void divide_dirs(
 	const struct plan_layout *lay, const struct layout_node *node, double total, double *ideals)
 {
 	struct share_node *dirs = mem_array((size_t)node->n_dirs, sizeof(*dirs));
-	double weights = 0;
 
 	for (int i = 0; i < node->n_dirs; i++) {
 		const struct layout_dir *dir = &lay->dirs[node->first_dir + i];
@@ -516,11 +511,7 @@ static void divide_dirs(
 		};
 	}
 	shares_fit_dirs(dirs, node->n_dirs, node->sums[LAYOUT_AFTER].load.bytes);
-	for (int i = 0; i < node->n_dirs; i++)
-		weights += dirs[i].takes_part ? dirs[i].weight : 0;
-	for (int i = 0; weights > 0 && i < node->n_dirs; i++)
-		if (dirs[i].takes_part)
-			ideals[node->first_dir + i] = total * dirs[i].weight / weights;
+	shares_divide_by_weight(dirs, node->n_dirs, total, ideals + node->first_dir);
 	mem_free(&dirs);
 }
 
