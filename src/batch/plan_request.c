@@ -274,7 +274,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	else if (opt->any_log_dir)
 		plan_use_any_dirs(rq->plan, job->cl);
 	if (rq->has_goal)
-		reversal_check(rq->plan, &rq->goal, &rq->facts, job->world.facts.runs);
+		reversal_check(rq->plan, &rq->goal, NULL, &rq->facts, job->world.facts.runs);
 	if (opt->output_file)
 		plan_add_origins(rq->plan, job->cl);
 	check_cluster_id(rq->plan, job);

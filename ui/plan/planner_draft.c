@@ -5,6 +5,7 @@
 
 #include "app/planfile.h"
 #include "core/reassign/plan_json.h"
+#include "core/run/reversal.h"
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
 #include "ui/views/panes.h"
@@ -197,6 +198,7 @@ void planner_take(struct console *co, struct plan_editor *ed, const char *name, 
 {
 	struct plan_ui *pl = co->planner;
 
+	reversal_recount(ed, co->world.facts.runs); /* a draft may have edits */
 	plan_form_take(&pl->form, ed, name);
 	pl->form.goal.has_made_plan = ed->goal_values != NULL;
 	pl->form.goal.is_edited = pl->form.goal.drops_pins = false;

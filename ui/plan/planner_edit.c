@@ -2,6 +2,7 @@
 /* The keys of the plan's form. */
 #include <string.h>
 
+#include "core/run/reversal.h"
 #include "planner_parts.h"
 #include "view/plans/plan_fields.h"
 
@@ -37,6 +38,7 @@ static void finish_step(struct console *co, size_t n)
 {
 	if (n == 0)
 		return;
+	reversal_recount(co->planner->form.ed, co->world.facts.runs);
 	plan_form_edited(&co->planner->form, n);
 	co->planner->has_warned = false;
 	planner_keep_draft(co);

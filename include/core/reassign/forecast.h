@@ -63,6 +63,7 @@ struct forecast {
 	int64_t rate_at_once;
 	bool knows_writes;               /* else the times assume that nothing is produced */
 	dur_ms measured;                 /* the sample of the brokers' rates; 0: they are unknown */
+	const char *even;                /* see layout_even_text; only forecast_of sets it */
 	struct forecast_broker *brokers; /* sorted by id */
 	size_t n_brokers;
 };

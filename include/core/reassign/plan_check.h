@@ -62,6 +62,8 @@ struct plan_effect plan_check_effect(const struct plan_check *ck, size_t at);
 bool plan_check_inherits(const struct plan_check *ck, const struct plan_finding *finding);
 /* An error of that sort is about this entry. */
 bool plan_check_inherits_error(const struct plan_check *ck, const struct plan_entry *entry);
+/* Gives plan->findings[at], which names no partition, another text. NULL: it doesn't count. */
+void plan_check_restate(struct plan_check *ck, size_t at, const char *text);
 
 /* Texts are made only on request. A finding is valid during the call; false ends the walk. */
 typedef bool plan_finding_fn(const struct plan_finding *finding, void *ctx);

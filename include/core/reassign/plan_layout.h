@@ -54,5 +54,7 @@ const char *layout_text(struct plan_layout *lay, enum layout_remark remark,
 	const struct plan_marks *pins, struct arena *ar);
 /* "bytes and leaders", or "" if no measure is outside its limit. */
 const char *layout_uneven_names(struct plan_layout *lay, struct arena *ar);
+/* "even in leaders", for a balance of brokers that ends inside all limits; otherwise NULL. */
+const char *layout_even_text(struct plan_layout *lay, struct arena *ar);
 
 #endif

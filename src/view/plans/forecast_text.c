@@ -24,7 +24,7 @@ enum {
 	DIR_COLUMNS = 17,
 	DIR_COLUMNS_MAX = 41 /* at FORECAST_COLUMNS */
 };
-enum { OUTAGES_SHOWN = 20, LOSSES_SHOWN = 3 };
+enum { OUTAGES_SHOWN = 20, LOSSES_SHOWN = 3, WHOLE_WARNINGS_SHOWN = 4 };
 
 struct writer {
 	struct arena *ar;
@@ -90,7 +90,7 @@ const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar
 struct group {
 	const char *kind;
 	enum severity severity;
-	size_t n;
+	size_t n_shown, n_folded;
 	struct writer lines;
 };
 
@@ -143,7 +143,9 @@ static struct group *group_of(struct groups *groups, const struct plan_finding *
 	group = array_push(groups->v, groups->n, groups->cap);
 	for (; group > groups->v && is_more_harmful(finding, group - 1); group--)
 		*group = group[-1];
-	*group = (struct group){ finding->kind, finding->severity, 0, groups->empty };
+	*group = (struct group){
+		.kind = finding->kind, .severity = finding->severity, .lines = groups->empty
+	};
 	return group;
 }
 
@@ -162,6 +164,14 @@ static const char *place_text(const struct plan_finding *finding, struct arena *
 	return name ? arena_printf(ar, "%s: ", name) : "";
 }
 
+/* One partition is an example for the others, but one broker or run isn't. */
+static size_t most_shown(const struct groups *groups, const struct plan_finding *finding)
+{
+	if (finding->severity == SEVERITY_WARNING && finding->partition < 0)
+		return MAX(groups->per_kind, WHOLE_WARNINGS_SHOWN);
+	return groups->per_kind;
+}
+
 static bool add_finding(const struct plan_finding *finding, void *ctx)
 {
 	static const char *const labels[] = {
@@ -172,8 +182,11 @@ static bool add_finding(const struct plan_finding *finding, void *ctx)
 	struct plan_line line = { .severity = finding->severity, .partition = finding->partition };
 	struct arena *ar = group->lines.ar;
 
-	if (group->n++ >= groups->per_kind)
+	if (group->n_shown >= most_shown(groups, finding)) {
+		group->n_folded++;
 		return true;
+	}
+	group->n_shown++;
 	line.topic = finding->topic ? arena_strdup(ar, finding->topic) : NULL;
 	add_wrapped(&group->lines, line, labels[finding->severity],
 		arena_printf(ar, "%s%s", place_text(finding, ar), finding->text));
@@ -270,10 +283,10 @@ struct plan_lines plan_finding_lines(
 
 		for (size_t i = 0; i < group->lines.n && !is_outdated_by_edit; i++)
 			*array_push(wr.v, wr.n, wr.cap) = group->lines.v[i];
-		if (group->n > per_kind)
+		if (group->n_folded > 0)
 			add_wrapped(&wr, more, "",
 				arena_printf(ar, "and %s more like this",
-					UNITS_COUNT((int64_t)(group->n - per_kind))));
+					UNITS_COUNT((int64_t)group->n_folded)));
 		if (str_same(group->kind, "data-loss"))
 			add_loss_advice(&wr, ck);
 		mem_free(&group->lines.v);
@@ -373,6 +386,8 @@ static void add_totals(struct writer *wr, const struct forecast *fc, bool shows_
 				str_counted(ar, fc->n_left_out, "partition")));
 	if (shows_time)
 		add_wrapped(wr, fc->never ? warning : plain, "Time", forecast_time_text(fc, ar));
+	if (fc->even)
+		add_wrapped(wr, plain, "Result", fc->even);
 	add_traffic(wr, fc);
 	if (fc->limit.setting)
 		add_wrapped(wr, warning, "",

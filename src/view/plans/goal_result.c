@@ -108,10 +108,11 @@ static struct plan_editor *make_plan(
 {
 	struct plan_marks pins = { 0 }, reasons = { 0 };
 	struct plan *plan = first_entries(world->form, goal, &pins);
+	const struct plan *earlier = world->form->goal.adds ? world->form->ed->plan : NULL;
 	SCOPED_STRBUF(values);
 
 	goal_plan_around(plan, goal, fa, pins.n > 0 ? &pins : NULL, &reasons);
-	reversal_check(plan, goal, fa, world->runs);
+	reversal_check(plan, goal, earlier, fa, world->runs);
 	struct plan_editor *ed = plan_editor_new(plan, fa);
 
 	plan_edit_take_marks(ed, pins, reasons);

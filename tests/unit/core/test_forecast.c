@@ -112,6 +112,26 @@ CLAIM(findings_of_one_kind_are_counted_and_wrapped)
 		"         and 132 more like this\n");
 }
 
+static const char *lines_about_brokers(int n_brokers)
+{
+	plan_check_free(&check);
+	plan->n_findings = 0;
+	for (int32_t id = 1; id <= n_brokers; id++)
+		plan_report_broker(
+			plan, id, SEVERITY_WARNING, "broker-left-out", "Broker %d was down.", id);
+	check = plan_check_new(plan, &facts);
+	return joined(plan_finding_lines(check, 1, 60, ar));
+}
+
+CLAIM(a_few_warnings_about_different_brokers_are_all_shown)
+{
+	assert_string_equal(lines_about_brokers(2),
+		"WARNING  Broker 1 was down.\n"
+		"WARNING  Broker 2 was down.\n");
+	assert_contains(
+		lines_about_brokers(9), "Broker 4 was down.\n         and 5 more like this");
+}
+
 CLAIM(any_is_the_online_dir_with_the_fewest_partitions_each_time)
 {
 	fixture_plan_dirs(fp, 3, 1000 * MB);
@@ -386,6 +406,7 @@ UNIT_MAIN()
 		WORLD_TEST(the_console_shows_the_bytes_of_every_broker_before_and_after),
 		WORLD_TEST(disk_use_is_rounded_down_as_in_the_list_of_log_dirs),
 		WORLD_TEST(findings_of_one_kind_are_counted_and_wrapped),
+		WORLD_TEST(a_few_warnings_about_different_brokers_are_all_shown),
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),

@@ -55,6 +55,31 @@ CLAIM(an_even_cluster_gets_no_finding)
 	assert_string_equal(said(), "");
 }
 
+static const char *result(void)
+{
+	const char *even = forecast_of(check, ar).even;
+
+	return even ? even : "";
+}
+
+CLAIM(only_a_balance_that_ends_inside_its_limits_is_called_even)
+{
+	add_topic("t", "1,2 2,3 3,4 4,1 1,3 2,4 3,1 4,2 1,4 2,1 3,2 4,3", 2, MB);
+	aim_at("rebalance");
+	assert_string_equal(result(), "even in bytes, replicas and leaders");
+	aim_at("spread-leaders");
+	assert_string_equal(result(), "even in leaders");
+	aim_at("rebalance --exclude-brokers 4");
+	assert_string_equal(result(), "even in bytes, replicas and leaders, on 3 of 4 brokers");
+	aim_at("rebalance --topic t");
+	assert_string_equal(result(), "");
+	aim_at("fix-racks");
+	assert_string_equal(result(), "");
+	aim_at("rebalance");
+	set_each("t", 1, 1, 3, "1,2");
+	assert_string_equal(result(), "");
+}
+
 CLAIM(an_empty_balance_names_the_partition_that_is_larger_than_a_share)
 {
 	add_topic("t", "1 2 3 4", 5, MB);
@@ -279,6 +304,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(an_even_cluster_gets_no_finding),
+		WORLD_TEST(only_a_balance_that_ends_inside_its_limits_is_called_even),
 		WORLD_TEST(a_new_layout_counts_once_its_last_slice_is_read),
 		WORLD_TEST(an_empty_balance_names_the_partition_that_is_larger_than_a_share),
 		WORLD_TEST(few_large_partitions_are_a_note),

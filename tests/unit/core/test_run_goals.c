@@ -9,6 +9,7 @@
 
 #include "base/str.h"
 #include "core/goals/goal.h"
+#include "core/reassign/plan_edit.h"
 #include "core/run/reversal.h"
 #include "core/run/run_layout.h"
 #include "core/run/unmet.h"
@@ -58,7 +59,7 @@ static const char *make(const char *text)
 	strset_fill(&topics, (const char *[]){ "t" }, 1);
 	goal.topics = goal.had_selection ? &topics : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ .cl = cl });
-	reversal_check(plan, &goal, &(struct plan_facts){ .cl = cl, .now = now }, &list);
+	reversal_check(plan, &goal, NULL, &(struct plan_facts){ .cl = cl, .now = now }, &list);
 	strset_fini(&topics);
 	assert_false(plan_has_error(plan));
 	for (size_t i = 0; i < plan->n_findings; i++)
@@ -109,7 +110,6 @@ static void leaders_on_a_demoted_broker_are_a_warning_for_a_week(void **state)
 {
 	carry_out("demote 3");
 	assert_warns("rebalance", "2 leaders there. To avoid that, plan with --exclude-brokers 3.");
-	assert_warns("spread-leaders --exclude-brokers 1", "--exclude-brokers 1,3.");
 	assert_warns("demote 2", "--exclude-brokers 3.");
 	assert_string_equal(make("demote 2 --exclude-brokers 3"), "");
 	now.ms += 8 * DAY_MS;
@@ -119,10 +119,113 @@ static void leaders_on_a_demoted_broker_are_a_warning_for_a_week(void **state)
 static void a_drain_counts_until_a_later_run_fills_the_broker(void **state)
 {
 	carry_out("drain 3");
-	assert_warns("drain 2", "--exclude-brokers 3.");
+	assert_warns("drain 2", "moved replicas off broker 3");
 	assert_warns("add 3", "leave broker 3 out of the goal");
 	carry_out("add 3 --max-bytes 100kB");
 	assert_string_equal(make("drain 2"), "");
+}
+
+/* The advice of the last warning about a run. */
+static const char *last_advice(const char *goal)
+{
+	const char *advice = "";
+
+	make(goal);
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].run)
+			advice = strstr(plan->findings[i].text, "there. ") + strlen("there. ");
+	return advice;
+}
+
+static void the_advice_to_exclude_brokers_leaves_enough_for_the_replicas(void **state)
+{
+	fixture_plan_broker(fp, 4);
+	fixture_plan_topic(fp, "t", "1,2 2,3 3,4 4,1 1,3 2,4 3,1 4,2 1,4 2,1 3,2 4,3", 100000);
+	carry_out("drain 1");
+	carry_out("demote 3");
+	assert_string_equal(last_advice("drain 2"), "The goal can't be met without brokers 1, 3.");
+	assert_warns("drain 2", "To avoid that, plan with --exclude-brokers 1.");
+	make("drain 2 --exclude-brokers 1");
+	fixture_plan_broker(fp, 5);
+	assert_warns("drain 4 --to 1,2", "The goal can't be met without broker 1.");
+	assert_warns("drain 4 --to 1,2,5", "To avoid that, leave broker 1 out of the goal.");
+}
+
+static void the_advice_to_exclude_brokers_leaves_enough_room(void **state)
+{
+	fixture_plan_broker(fp, 4)->volume[0] = 1000;
+	carry_out("drain 3");
+	assert_string_equal(last_advice("drain 2"), "The goal can't be met without broker 3.");
+	fixture_plan_broker(fp, 4)->volume[0] = 10000000;
+	assert_string_equal(
+		last_advice("drain 2"), "To avoid that, plan with --exclude-brokers 3.");
+	assert_string_equal(make("drain 2 --exclude-brokers 3"), "");
+}
+
+static void the_advice_to_exclude_brokers_leaves_two_for_a_balance(void **state)
+{
+	carry_out("demote 3");
+	assert_string_equal(last_advice("spread-leaders --exclude-brokers 1"),
+		"The goal can't be met without brokers 1, 3.");
+	fixture_plan_topic(fp, "u", "4,2", 100000);
+	fixture_plan_broker(fp, 4);
+	assert_string_equal(last_advice("spread-leaders --exclude-brokers 1"),
+		"To avoid that, plan with --exclude-brokers 1,3.");
+}
+
+static bool keep_warning(const struct plan_finding *finding, void *ctx)
+{
+	if (finding->run)
+		*(const char **)ctx = finding->text;
+	return true;
+}
+
+static const char *warning_after_edits(struct plan_editor *ed)
+{
+	const char *text = "";
+
+	reversal_recount(ed, &list);
+	plan_check_each(ed->check, keep_warning, &text);
+	return text;
+}
+
+static void remove_first_rows(struct plan_editor *ed, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		plan_edit_remove(ed, (struct plan_key){ "t", ed->plan->v[i].partition });
+	plan_edit_commit(ed);
+}
+
+/* The warning of the goal is about all of its rows. */
+static void assert_follows_edits(const char *goal, const char *of_one_row)
+{
+	make(goal);
+	struct plan_facts facts = { .cl = cl };
+	struct plan_editor *ed = plan_editor_new(plan, &facts);
+
+	plan = NULL;
+	remove_first_rows(ed, ed->plan->n - 1);
+	assert_non_null(strstr(warning_after_edits(ed), of_one_row));
+	remove_first_rows(ed, 1);
+	size_t n_warnings = plan_check_totals(ed->check).n_warnings;
+
+	assert_string_equal(warning_after_edits(ed), "");
+	assert_int_equal(plan_check_totals(ed->check).n_warnings, n_warnings - 1);
+	plan_edit_undo(ed);
+	assert_non_null(strstr(warning_after_edits(ed), of_one_row));
+	plan_editor_free(&ed);
+}
+
+static void the_number_of_replicas_that_return_follows_edits(void **state)
+{
+	carry_out("drain 3");
+	assert_follows_edits("add 3", "puts 1 replica there. To avoid that, leave broker 3 out");
+}
+
+static void the_number_of_undone_partitions_follows_edits(void **state)
+{
+	carry_out("replication-factor 3");
+	assert_follows_edits("replication-factor 2", "for 1 partition.");
 }
 
 static void a_run_that_was_undone_no_longer_counts(void **state)
@@ -296,6 +399,11 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		TEST(leaders_on_a_demoted_broker_are_a_warning_for_a_week),
 		TEST(a_drain_counts_until_a_later_run_fills_the_broker),
+		TEST(the_advice_to_exclude_brokers_leaves_enough_for_the_replicas),
+		TEST(the_advice_to_exclude_brokers_leaves_enough_room),
+		TEST(the_advice_to_exclude_brokers_leaves_two_for_a_balance),
+		TEST(the_number_of_replicas_that_return_follows_edits),
+		TEST(the_number_of_undone_partitions_follows_edits),
 		TEST(a_run_that_was_undone_no_longer_counts),
 		TEST(a_balance_that_refills_a_log_dir_is_a_warning),
 		TEST(a_topic_that_was_moved_can_be_excluded),

@@ -636,6 +636,8 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 		count_leaders(&fc, ck, ck->fa->cl->topics[i]);
 	for (struct forecast_broker *br = fc.brokers; br < fc.brokers + fc.n_brokers; br++)
 		br->is_affected |= br->leaders_now != br->leaders_final;
+	if (knows_layout(ck))
+		fc.even = layout_even_text(ck->layout, ar);
 	return fc;
 }
 

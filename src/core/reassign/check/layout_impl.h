@@ -179,6 +179,8 @@ bool measure_is_of_leaders(enum measure measure);
 bool measure_is_in_bytes(enum measure measure);
 /* The goal tries to bring the measure inside its limit. */
 bool layout_repairs(const struct plan_layout *lay, enum measure measure, bool is_of_dirs);
+/* The goal balances brokers, and the verdict leaves out none of its measures. */
+bool layout_is_whole_balance(const struct plan_layout *lay);
 /* The node whose loss gives the most leaders to `heir`. */
 int layout_worst_loss(const struct plan_layout *lay, enum layout_side side, int heir);
 

@@ -134,6 +134,13 @@ static bool is_tiny(const struct plan_layout *lay)
 	return lay->n_parts < (int64_t)FEW_PARTITIONS * lay->n_members[LAYOUT_AFTER];
 }
 
+bool layout_is_whole_balance(const struct plan_layout *lay)
+{
+	if (!layout_repairs(lay, MEASURE_LEADERS, false))
+		return false;
+	return lay->n_members[LAYOUT_AFTER] > 1 && !is_tiny(lay) && !lay->goal->had_selection;
+}
+
 /* One partition is larger than the margin, and the value misses its limit by at most one. */
 static bool is_rounding(const struct plan_layout *lay, const struct uneven_case *it)
 {

@@ -5,6 +5,7 @@
 #include "layout_impl.h"
 
 enum { BROKERS_LISTED = 10 };
+enum { OF_THE_RESULT = (1 << MEASURE_SENT) - 1 }; /* the other measures are of the price */
 
 static const char *const measure_names[MEASURES] = {
 	[MEASURE_BYTES] = "bytes",
@@ -39,8 +40,38 @@ const char *layout_uneven_names(struct plan_layout *lay, struct arena *ar)
 	SCOPED_STRBUF(text);
 
 	layout_verdict(lay);
-	put_names(&text, lay->uneven & ((1U << MEASURE_SENT) - 1));
+	put_names(&text, lay->uneven & OF_THE_RESULT);
 	return strbuf_to_arena(&text, ar);
+}
+
+static int count_brokers_in_use(const struct plan_layout *lay)
+{
+	int n = 0;
+
+	for (int i = 0; i < lay->n_nodes; i++) {
+		bool has_replicas = lay->nodes[i].sums[LAYOUT_AFTER].load.replicas > 0;
+
+		n += has_replicas || lay->members[LAYOUT_AFTER][i].takes_part;
+	}
+	return n;
+}
+
+const char *layout_even_text(struct plan_layout *lay, struct arena *ar)
+{
+	struct layout_verdict verdict = layout_verdict(lay);
+	int n_members = lay->n_members[LAYOUT_AFTER];
+	int n_in_use = count_brokers_in_use(lay);
+	const char *text = "even in leaders";
+
+	if (!layout_is_whole_balance(lay) || lay->uneven & OF_THE_RESULT)
+		return NULL;
+	if (lay->is_balance && verdict.has_sizes)
+		text = "even in bytes, replicas and leaders";
+	else if (lay->is_balance)
+		text = "even in replicas and leaders";
+	if (n_members == n_in_use)
+		return text;
+	return arena_printf(ar, "%s, on %d of %d brokers", text, n_members, n_in_use);
 }
 
 static const char *term(const struct plan_layout *lay, const char *option, const char *field)

@@ -171,6 +171,8 @@ bool plan_check_inherits(const struct plan_check *ck, const struct plan_finding 
 {
 	size_t n = 1;
 
+	if (ck->is_withdrawn && ck->is_withdrawn[finding - ck->plan->findings])
+		return false;
 	if (finding->topic && finding->partition >= 0)
 		inherited_of(ck, finding->topic, finding->partition, &n);
 	return n > 0;
@@ -185,6 +187,19 @@ bool plan_check_inherits_error(const struct plan_check *ck, const struct plan_en
 		if (v[i].finding->severity == SEVERITY_ERROR)
 			return true;
 	return false;
+}
+
+void plan_check_restate(struct plan_check *ck, size_t at, const char *text)
+{
+	struct plan_finding *finding = &ck->plan->findings[at];
+
+	if (!ck->is_withdrawn)
+		ck->is_withdrawn = mem_array(ck->plan->n_findings, sizeof(*ck->is_withdrawn));
+	ck->by_severity[finding->severity] -= !ck->is_withdrawn[at];
+	ck->is_withdrawn[at] = !text;
+	ck->by_severity[finding->severity] += !ck->is_withdrawn[at];
+	if (text && !str_same(text, finding->text))
+		finding->text = arena_strdup(ck->plan->ar, text);
 }
 
 static void count_inherited(struct plan_check *ck, const char *topic, int32_t partition, int sign)
@@ -223,6 +238,7 @@ void plan_check_free(struct plan_check **pp)
 		mem_free(&ck->rows[i]);
 	mem_free(&ck->rows);
 	mem_free(&ck->inherited);
+	mem_free(&ck->is_withdrawn);
 	plan_free(&ck->requested);
 	map_free(&ck->topics, map_free_block);
 	loads_free(&ck->loads);

@@ -100,6 +100,7 @@ struct plan_check {
 	struct plan *requested;      /* the content of /admin/reassign_partitions */
 	struct inherited *inherited; /* sorted by partition */
 	size_t n_inherited;
+	bool *is_withdrawn;       /* for each of plan->findings; NULL: none is */
 	struct ids racks;         /* one live broker of each rack */
 	struct pattern *accepted; /* settings.accept; may be NULL */
 	struct broker_defaults *defaults;
@@ -213,6 +214,7 @@ void check_entry_goal(struct report *rp, const struct entry_diff *df);
 void check_whole_goal(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_layout.c */
+bool knows_layout(const struct plan_check *ck);
 void check_layout_rules(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_throttle.c */

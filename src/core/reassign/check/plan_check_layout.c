@@ -9,7 +9,7 @@ static enum kind uneven_kind(struct layout_verdict verdict)
 	return verdict.is_worse ? KIND_GETS_UNEVEN : KIND_STAYS_UNEVEN;
 }
 
-static bool knows_layout(const struct plan_check *ck)
+bool knows_layout(const struct plan_check *ck)
 {
 	if (ck->by_mark[MARK_INVALID] || ck->by_mark[MARK_UNREAD])
 		return false;

@@ -2,27 +2,41 @@
 /* Finds the recent runs that a new plan would undo, and the limit of its goal that avoids this. */
 #include "core/run/reversal.h"
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/goals/goal.h"
+#include "core/reassign/plan_edit.h"
 #include "core/run/part.h"
 
-enum { RECENT_MS = 7 * 24 * 3600 * 1000, NAMED_TOPICS_MAX = 8 };
-
-/* One run, compared with the new plan. */
-struct reversal {
-	struct plan *plan;
-	const struct goal *goal; /* of the plan */
-	const struct plan_facts *fa;
-	const struct run_list *runs;
-	const struct run *run;
-	struct ids excluded;         /* by the goal, and by the advice so far */
-	struct strbuf excluded_dirs; /* likewise */
-};
+enum { RECENT_MS = 7 * 24 * 3600 * 1000, NAMED_TOPICS_MAX = 8, BROKERS_LISTED = 10 };
 
 /* What a run's goal has relieved: a broker, its leaders, or one of its log dirs. */
 struct relief {
 	const struct goal *goal;
 	int32_t broker;
+};
+
+/* A warning that still needs its advice. */
+struct refill {
+	struct relief relief;
+	size_t finding;
+	const char *advice;
+};
+
+/* One run, compared with the new plan. */
+struct reversal {
+	struct plan *plan;
+	const struct goal *goal;    /* of the plan */
+	const struct plan *earlier; /* that the goal adds to; may be NULL */
+	const struct plan_facts *fa;
+	const struct run_list *runs;
+	const struct run *run;
+	struct ids excluded;         /* by the goal, and by the advice so far */
+	struct strbuf excluded_dirs; /* likewise */
+	struct ids left_out;         /* the goal's own targets that the advice removes */
+	struct refill *refills;
+	size_t n_refills, cap_refills;
 };
 
 static int32_t first_of(const struct plan_entry *entry)
@@ -66,6 +80,15 @@ static void warn(const struct reversal *rv, int32_t broker, const char *text)
 
 	fi->broker = broker;
 	fi->run = arena_strdup(rv->plan->ar, rv->run->id);
+}
+
+/* Only a row shows a `brief`, so here it keeps the advice, for a new text after an edit. */
+static void add_advice(struct plan *plan, size_t at, const char *advice)
+{
+	struct plan_finding *finding = &plan->findings[at];
+
+	finding->brief = advice;
+	finding->text = arena_printf(plan->ar, "%s%s", finding->text, advice);
 }
 
 static struct plan_entry origin_of(const struct plan_entry *entry)
@@ -114,11 +137,13 @@ static bool is_refilled_since(const struct reversal *rv, struct relief relief)
 static const char *broker_advice(struct reversal *rv, int32_t id)
 {
 	if (!goal_takes_limit(rv->goal->kind, LIMIT_EXCLUDE_BROKERS) ||
-		goal_names_target(rv->goal, id))
+		goal_names_target(rv->goal, id)) {
+		ids_add(&rv->left_out, id);
 		return arena_printf(rv->plan->ar, "leave broker %d out of the goal", id);
+	}
+	ids_add(&rv->excluded, id);
 	if (rv->fa->is_in_form)
 		return arena_printf(rv->plan->ar, "uncheck broker %d on the page Goal", id);
-	ids_add(&rv->excluded, id);
 	return arena_printf(rv->plan->ar, "plan with --exclude-brokers %s",
 		ids_text(rv->excluded.v, rv->excluded.n, rv->plan->ar));
 }
@@ -141,24 +166,160 @@ static const char *relief_advice(struct reversal *rv, struct relief relief)
 	return strbuf_to_arena(&advice, rv->plan->ar);
 }
 
-static void check_relief(struct reversal *rv, struct relief relief)
+static size_t count_refills(const struct plan *plan, const struct cluster *cl, struct relief relief)
 {
-	struct plan *plan = rv->plan;
-	const char *dir = relief.goal->dir;
 	size_t n = 0;
 
 	for (size_t i = 0; i < plan->n; i++)
-		n += refills(rv->fa->cl, relief, origin_of(&plan->v[i]), &plan->v[i]);
+		n += refills(cl, relief, origin_of(&plan->v[i]), &plan->v[i]);
+	return n;
+}
+
+static const char *refill_text(
+	const struct run *run, struct relief relief, size_t n, struct arena *ar)
+{
+	const char *noun = relief.goal->kind == GOAL_DEMOTE ? "leader" : "replica";
+	const char *dir = "";
+
+	if (relief.goal->dir)
+		dir = arena_printf(ar, "log dir %s of ", relief.goal->dir);
+	return arena_printf(ar, "Run %s moved %ss off %sbroker %d, and this plan puts %s there.",
+		run->id, noun, dir, relief.broker, str_counted(ar, n, noun));
+}
+
+static void check_relief(struct reversal *rv, struct relief relief)
+{
+	size_t n = count_refills(rv->plan, rv->fa->cl, relief);
+
 	if (n == 0 || is_refilled_since(rv, relief))
 		return;
-	const char *noun = relief.goal->kind == GOAL_DEMOTE ? "leader" : "replica";
+	struct refill refill = { .relief = relief, .finding = rv->plan->n_findings };
 
-	warn(rv, relief.broker,
-		arena_printf(plan->ar,
-			"Run %s moved %ss off %sbroker %d, and this plan puts %s there. To avoid "
-			"that, %s.",
-			rv->run->id, noun, dir ? arena_printf(plan->ar, "log dir %s of ", dir) : "",
-			relief.broker, str_counted(plan->ar, n, noun), relief_advice(rv, relief)));
+	*array_push(rv->refills, rv->n_refills, rv->cap_refills) = refill;
+	warn(rv, relief.broker, refill_text(rv->run, relief, n, rv->plan->ar));
+}
+
+/* ---- whether that advice works ---- */
+
+/* If none would remain, the operator must name others, so the list stays. */
+static struct ids without(struct ids all, const struct ids *removed, struct arena *ar)
+{
+	struct ids rest = { .v = arena_alloc(ar, (all.n + 1) * sizeof(*rest.v)) };
+
+	for (uint32_t i = 0; i < all.n; i++)
+		if (!ids_has(removed->v, removed->n, all.v[i]))
+			rest.v[rest.n++] = all.v[i];
+	return rest.n > 0 ? rest : all;
+}
+
+/* A balance fails only without a second broker, so it needs no second search. */
+static bool can_balance(const struct reversal *rv)
+{
+	const struct cluster *cl = rv->fa->cl;
+	int n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+		bool is_used = br->replicas > 0 || goal_names_target(rv->goal, br->id);
+
+		n += br->up && is_used && !ids_has(rv->excluded.v, rv->excluded.n, br->id);
+	}
+	return n >= 2;
+}
+
+/* Plans the goal again with all of the advice. */
+static bool can_plan(const struct reversal *rv)
+{
+	struct plan *trial = plan_new();
+	struct goal goal = *rv->goal;
+
+	goal.ar = trial->ar;
+	goal.targets = without(goal.targets, &rv->left_out, trial->ar);
+	if (goal.kind == GOAL_TO || goal.kind == GOAL_KAFKA_LAYOUT)
+		goal.brokers = without(goal.brokers, &rv->left_out, trial->ar);
+	goal.excluded = rv->excluded;
+	bool is_valid = rv->excluded_dirs.len == 0 ||
+		goal_set_limit(&goal, LIMIT_EXCLUDE_DIRS, rv->excluded_dirs.s, NULL);
+
+	if (rv->earlier) {
+		trial->goal = rv->earlier->goal;
+		for (size_t i = 0; i < rv->earlier->n; i++)
+			plan_append(trial, &rv->earlier->v[i]);
+	}
+	if (is_valid)
+		goal_plan(trial, &goal, rv->fa);
+	bool works = is_valid && !plan_has_error(trial);
+
+	plan_free(&trial);
+	return works;
+}
+
+static bool advice_works(const struct reversal *rv)
+{
+	if (goal_balances_brokers(rv->goal->kind))
+		return can_balance(rv);
+	return goal_is_balance(rv->goal->kind) || can_plan(rv);
+}
+
+/* What all of the advice would take from the goal: "brokers 1, 3 and 2:/data/d1". */
+static const char *avoided_text(const struct reversal *rv)
+{
+	struct ids brokers = { 0 };
+	SCOPED_STRBUF(text);
+
+	for (uint32_t i = 0; i < rv->excluded.n; i++)
+		ids_add(&brokers, rv->excluded.v[i]);
+	for (uint32_t i = 0; i < rv->left_out.n; i++)
+		ids_add(&brokers, rv->left_out.v[i]);
+	ids_sort(&brokers);
+	if (brokers.n > 0) {
+		strbuf_put(&text, brokers.n == 1 ? "broker " : "brokers ");
+		ids_put(&text, &brokers, BROKERS_LISTED);
+	}
+	if (rv->excluded_dirs.len > 0)
+		strbuf_printf(&text, "%s%s", brokers.n > 0 ? " and " : "", rv->excluded_dirs.s);
+	ids_fini(&brokers);
+	return strbuf_to_arena(&text, rv->plan->ar);
+}
+
+static bool is_of_demotion(const struct refill *refill)
+{
+	return refill->relief.goal->kind == GOAL_DEMOTE;
+}
+
+/* Completes the warnings about demotions, or the others. Their advice needs only one trial. */
+static void advise(struct reversal *rv, bool of_demotions)
+{
+	struct refill *end = rv->refills + rv->n_refills;
+	uint32_t n_excluded = rv->excluded.n;
+	uint32_t n_left_out = rv->left_out.n;
+	struct arena *ar = rv->plan->ar;
+	const char *excluded_dirs = arena_strdup(ar, rv->excluded_dirs.s);
+	bool has_advice = false;
+
+	for (struct refill *it = rv->refills; it < end; it++)
+		if (is_of_demotion(it) == of_demotions) {
+			it->advice = relief_advice(rv, it->relief);
+			has_advice = true;
+		}
+	bool works = !has_advice || advice_works(rv);
+
+	for (const struct refill *it = rv->refills; it < end; it++) {
+		if (is_of_demotion(it) != of_demotions)
+			continue;
+		const char *text = arena_printf(ar, " To avoid that, %s.", it->advice);
+
+		if (!works)
+			text = arena_printf(
+				ar, " The goal can't be met without %s.", avoided_text(rv));
+		add_advice(rv->plan, it->finding, text);
+	}
+	if (works)
+		return;
+	rv->excluded.n = n_excluded;
+	rv->left_out.n = n_left_out;
+	strbuf_clear(&rv->excluded_dirs);
+	strbuf_put(&rv->excluded_dirs, excluded_dirs);
 }
 
 /* ---- partitions ---- */
@@ -251,10 +412,34 @@ static const char *topic_advice(const struct reversal *rv)
 }
 
 /* `goal` is the run's. NULL: the operator has chosen each replica. */
+static size_t count_undone(const struct plan *plan, const struct cluster *cl, const struct run *run,
+	const struct goal *goal)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < plan->n; i++) {
+		const struct plan_entry *entry = &plan->v[i];
+		const struct run_part *part = run_find(run, entry->topic, entry->partition);
+
+		if (part && !is_in_effect(cl, part))
+			continue;
+		if (goal && goal->kind == GOAL_TO && !goal->had_replicas)
+			n += leaves_targets(run, goal, entry);
+		else
+			n += part && takes_back(part, entry);
+	}
+	return n;
+}
+
+static const char *undone_text(const struct run *run, size_t n, struct arena *ar)
+{
+	return arena_printf(
+		ar, "This plan undoes run %s for %s.", run->id, str_counted(ar, n, "partition"));
+}
+
 static void check_partitions(struct reversal *rv, const struct goal *goal)
 {
 	struct plan *plan = rv->plan;
-	size_t n = 0;
 
 	/* Nothing should hold up a repair. And drains and balances may change an earlier balance.
 	 */
@@ -262,21 +447,12 @@ static void check_partitions(struct reversal *rv, const struct goal *goal)
 		(goal && goal_is_balance(goal->kind) &&
 			(goal_relieves(rv->goal) || goal_is_balance(rv->goal->kind))))
 		return;
-	for (size_t i = 0; i < plan->n; i++) {
-		const struct plan_entry *entry = &plan->v[i];
-		const struct run_part *part = run_find(rv->run, entry->topic, entry->partition);
+	size_t n = count_undone(plan, rv->fa->cl, rv->run, goal);
 
-		if (part && !is_in_effect(rv->fa->cl, part))
-			continue;
-		if (goal && goal->kind == GOAL_TO && !goal->had_replicas)
-			n += leaves_targets(rv->run, goal, entry);
-		else
-			n += part && takes_back(part, entry);
-	}
-	if (n > 0)
-		warn(rv, BROKER_NONE,
-			arena_printf(plan->ar, "This plan undoes run %s for %s.%s", rv->run->id,
-				str_counted(plan->ar, n, "partition"), topic_advice(rv)));
+	if (n == 0)
+		return;
+	warn(rv, BROKER_NONE, undone_text(rv->run, n, plan->ar));
+	add_advice(plan, plan->n_findings - 1, topic_advice(rv));
 }
 
 static void check_run(struct reversal *rv)
@@ -293,10 +469,12 @@ static void check_run(struct reversal *rv)
 		check_partitions(rv, NULL);
 }
 
-void reversal_check(struct plan *plan, const struct goal *goal, const struct plan_facts *fa,
-	const struct run_list *runs)
+void reversal_check(struct plan *plan, const struct goal *goal, const struct plan *earlier,
+	const struct plan_facts *fa, const struct run_list *runs)
 {
-	struct reversal rv = { .plan = plan, .goal = goal, .fa = fa, .runs = runs };
+	struct reversal rv = {
+		.plan = plan, .goal = goal, .earlier = earlier, .fa = fa, .runs = runs
+	};
 
 	for (uint32_t i = 0; i < goal->excluded.n; i++)
 		ids_add(&rv.excluded, goal->excluded.v[i]);
@@ -307,6 +485,78 @@ void reversal_check(struct plan *plan, const struct goal *goal, const struct pla
 		if (matters(rv.run, fa->cl, fa->now) && !is_reported(plan, rv.run))
 			check_run(&rv);
 	}
+	/* Replicas cost more to move off again than leaders, so their advice comes first. */
+	if (rv.n_refills > 0) {
+		advise(&rv, false);
+		advise(&rv, true);
+	}
+	mem_free(&rv.refills);
+	ids_fini(&rv.left_out);
 	ids_fini(&rv.excluded);
 	strbuf_fini(&rv.excluded_dirs);
+}
+
+/* ---- edits ---- */
+
+/* NULL also if several goals of the run name the broker, because a warning may be about any. */
+static const struct goal *reliever_of(const struct run *run, int32_t broker)
+{
+	const struct goal *found = NULL;
+
+	for (size_t g = 0; g < run->goal.n; g++) {
+		const struct goal *goal = &run->goal.v[g];
+
+		if (!goal_relieves(goal) || !goal_names(goal, broker))
+			continue;
+		if (found)
+			return NULL;
+		found = goal;
+	}
+	return found;
+}
+
+static size_t recount_undone(const struct plan_editor *ed, const struct run *run)
+{
+	size_t n = run->goal.n == 0 ? count_undone(ed->plan, ed->cl, run, NULL) : 0;
+
+	for (size_t g = 0; g < run->goal.n && n == 0; g++)
+		if (!goal_relieves(&run->goal.v[g]))
+			n = count_undone(ed->plan, ed->cl, run, &run->goal.v[g]);
+	return n;
+}
+
+/* The advice is about the goal, so no edit changes it. A draft of release 1.2 has no `brief`. */
+static void recount(struct plan_editor *ed, size_t at, const struct run *run)
+{
+	const struct plan_finding *finding = &ed->plan->findings[at];
+	struct relief relief = { .goal = reliever_of(run, finding->broker),
+		.broker = finding->broker };
+	const char *text = NULL;
+	size_t n = 0;
+
+	if (!finding->brief || (finding->broker != BROKER_NONE && !relief.goal))
+		return;
+	struct arena *ar = arena_new(0);
+
+	if (relief.goal) {
+		n = count_refills(ed->plan, ed->cl, relief);
+		text = refill_text(run, relief, n, ar);
+	} else {
+		n = recount_undone(ed, run);
+		text = undone_text(run, n, ar);
+	}
+	text = arena_printf(ar, "%s%s", text, finding->brief);
+	plan_check_restate(ed->check, at, n > 0 ? text : NULL);
+	arena_free(&ar);
+}
+
+void reversal_recount(struct plan_editor *ed, const struct run_list *runs)
+{
+	for (size_t at = 0; runs && at < ed->plan->n_findings; at++) {
+		const char *id = ed->plan->findings[at].run;
+
+		for (size_t i = 0; id && i < runs->n; i++)
+			if (runs->v[i].run && str_same(runs->v[i].run->id, id))
+				recount(ed, at, runs->v[i].run);
+	}
 }
