@@ -27,7 +27,7 @@ wait_text 'all in sync'
 plan_drain 2
 keys c
 ok 'the page Start names the drain, with advice' screen_has -E 'off broker 1, and this plan puts 8 replicas there. To'
-ok '... and the demotion, without advice that would fail' screen_has "can't be met without brokers 1, 3"
+ok '... and the demotion, without advice that would fail' screen_has "can't avoid brokers 1, 3 together"
 keys Escape x c
 ok 'the number follows an edit' screen_has 'this plan puts 7 replicas there'
 keys Escape u c

@@ -143,11 +143,11 @@ static void the_advice_to_exclude_brokers_leaves_enough_for_the_replicas(void **
 	fixture_plan_topic(fp, "t", "1,2 2,3 3,4 4,1 1,3 2,4 3,1 4,2 1,4 2,1 3,2 4,3", 100000);
 	carry_out("drain 1");
 	carry_out("demote 3");
-	assert_string_equal(last_advice("drain 2"), "The goal can't be met without brokers 1, 3.");
+	assert_string_equal(last_advice("drain 2"), "The goal can't avoid brokers 1, 3 together.");
 	assert_warns("drain 2", "To avoid that, plan with --exclude-brokers 1.");
 	make("drain 2 --exclude-brokers 1");
 	fixture_plan_broker(fp, 5);
-	assert_warns("drain 4 --to 1,2", "The goal can't be met without broker 1.");
+	assert_warns("drain 4 --to 1,2", "The goal can't avoid broker 1.");
 	assert_warns("drain 4 --to 1,2,5", "To avoid that, leave broker 1 out of the goal.");
 }
 
@@ -155,7 +155,7 @@ static void the_advice_to_exclude_brokers_leaves_enough_room(void **state)
 {
 	fixture_plan_broker(fp, 4)->volume[0] = 1000;
 	carry_out("drain 3");
-	assert_string_equal(last_advice("drain 2"), "The goal can't be met without broker 3.");
+	assert_string_equal(last_advice("drain 2"), "The goal can't avoid broker 3.");
 	fixture_plan_broker(fp, 4)->volume[0] = 10000000;
 	assert_string_equal(
 		last_advice("drain 2"), "To avoid that, plan with --exclude-brokers 3.");
@@ -166,7 +166,7 @@ static void the_advice_to_exclude_brokers_leaves_two_for_a_balance(void **state)
 {
 	carry_out("demote 3");
 	assert_string_equal(last_advice("spread-leaders --exclude-brokers 1"),
-		"The goal can't be met without brokers 1, 3.");
+		"The goal can't avoid brokers 1, 3 together.");
 	fixture_plan_topic(fp, "u", "4,2", 100000);
 	fixture_plan_broker(fp, 4);
 	assert_string_equal(last_advice("spread-leaders --exclude-brokers 1"),

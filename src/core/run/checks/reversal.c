@@ -261,7 +261,7 @@ static bool advice_works(const struct reversal *rv)
 	return goal_is_balance(rv->goal->kind) || can_plan(rv);
 }
 
-/* What all of the advice would take from the goal: "brokers 1, 3 and 2:/data/d1". */
+/* What all of the advice would take from the goal: "brokers 1, 3 together". */
 static const char *avoided_text(const struct reversal *rv)
 {
 	struct ids brokers = { 0 };
@@ -278,6 +278,8 @@ static const char *avoided_text(const struct reversal *rv)
 	}
 	if (rv->excluded_dirs.len > 0)
 		strbuf_printf(&text, "%s%s", brokers.n > 0 ? " and " : "", rv->excluded_dirs.s);
+	if (brokers.n + (rv->excluded_dirs.len > 0) > 1)
+		strbuf_put(&text, " together");
 	ids_fini(&brokers);
 	return strbuf_to_arena(&text, rv->plan->ar);
 }
@@ -310,8 +312,7 @@ static void advise(struct reversal *rv, bool of_demotions)
 		const char *text = arena_printf(ar, " To avoid that, %s.", it->advice);
 
 		if (!works)
-			text = arena_printf(
-				ar, " The goal can't be met without %s.", avoided_text(rv));
+			text = arena_printf(ar, " The goal can't avoid %s.", avoided_text(rv));
 		add_advice(rv->plan, it->finding, text);
 	}
 	if (works)
