@@ -15,6 +15,7 @@ from verdict import OURS, Kind, Peer
 # That release evens out only bytes and the numbers of leaders.
 DRAIN = Kind("ms", limit=1.5, slack=2)
 BALANCE_TIME = Kind("ms", limit=8)
+TOPICS_TIME = Kind("ms", limit=6)
 BALANCE_MEMORY = Kind("MB", limit=1.6)
 SHOWN_TIME = Kind("ms")
 
@@ -54,7 +55,7 @@ def large_goals():
     yield figure("`plan --drain`", DRAIN, drains)
     drain = Peer("a drain", limit=2, is_goal=True)
     balances[drain.name] = drains[OURS]
-    yield figure("`plan --rebalance --topic '.*'`", BALANCE_TIME, balances, drain)
+    yield figure("`plan --rebalance --topic '.*'`", TOPICS_TIME, balances, drain)
 
 
 def balance_usage(program, source):

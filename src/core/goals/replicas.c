@@ -249,6 +249,36 @@ static int64_t repair(struct placement *pm, enum measure measure, int64_t allowa
 	return allowance;
 }
 
+/* For a topic whose replicas are counted, this is the cheapest way. The search only comes near. */
+static void even_out_counts(struct placement *pm)
+{
+	struct score sc;
+
+	aims_init_score(&sc, pm, true);
+	aim_only_at(&sc, MEASURE_TOPIC);
+	search_shed_surplus(&sc);
+	note_reasons(&sc);
+	score_fini(&sc);
+}
+
+/* The search then spends its steps on the other topics, and disturbs no even one. */
+static void drop_even_topics(struct score *sc)
+{
+	const struct score_row *row = NULL;
+	bool is_uneven = false;
+	size_t n = 0;
+
+	for (size_t i = 0; i < sc->n_pieces; i++) {
+		if (sc->pieces[i].topic != row) {
+			row = sc->pieces[i].topic;
+			is_uneven = row && row_distance(row) > 0;
+		}
+		if (is_uneven)
+			sc->pieces[n++] = sc->pieces[i];
+	}
+	sc->n_pieces = n;
+}
+
 static struct uneven_topics even_out_topics(struct placement *pm)
 {
 	struct score sc;
@@ -258,6 +288,7 @@ static struct uneven_topics even_out_topics(struct placement *pm)
 	double before = score_distance(&sc, MEASURE_TOPIC);
 
 	if (before > 0) {
+		drop_even_topics(&sc);
 		search_lower_score(&sc);
 		keep_or_undo(&sc, score_distance(&sc, MEASURE_TOPIC) < before);
 	}
@@ -292,6 +323,7 @@ struct uneven_topics balance_replicas(struct placement *pm)
 	double all_bytes = 0;
 
 	if (pm->evens_each_topic) {
+		even_out_counts(pm);
 		uneven = even_out_topics(pm);
 		even_out_totals_after_topics(pm);
 		return uneven;

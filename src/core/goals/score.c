@@ -126,7 +126,7 @@ void row_hold(struct score_row *row)
 	}
 }
 
-static double row_distance(const struct score_row *row)
+double row_distance(const struct score_row *row)
 {
 	double distance = 0;
 

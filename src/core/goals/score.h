@@ -89,6 +89,8 @@ void row_release(struct score_row *row);
 /* The row's values may stay as they are, but get no worse. */
 void row_hold(struct score_row *row);
 double row_mean_ideal(const struct score_row *row);
+/* How far its values are outside their bands, in the units of the score. */
+double row_distance(const struct score_row *row);
 
 /* At full pressure, this measure comes before the others. */
 void score_insist(struct score *sc, enum measure measure);
@@ -115,6 +117,8 @@ struct uneven_topics score_uneven_topics(const struct score *sc);
 
 /* search.c: moves the pieces until the score is low. It counts steps, not time. */
 void search_lower_score(struct score *sc);
+/* One pass without chance: the smallest pieces leave the nodes with too many of their topic. */
+void search_shed_surplus(struct score *sc);
 
 static inline bool cost_is_less(struct cost a, struct cost b)
 {

@@ -391,3 +391,21 @@ void search_lower_score(struct score *sc)
 	mem_free(&se.away);
 	mem_free(&se.watched);
 }
+
+void search_shed_surplus(struct score *sc)
+{
+	struct search se = { .sc = sc };
+
+	qsort(sc->pieces, sc->n_pieces, sizeof(*sc->pieces), by_topic);
+	for (size_t i = sc->n_pieces; i-- > 0;) {
+		struct score_piece *piece = &sc->pieces[i];
+		struct spot was = piece->at;
+
+		if (!is_surplus(piece) || piece->topic->sums_weights)
+			continue;
+		struct cost here = lift(sc, piece);
+		struct priced_spot next = choose(&se, piece, sc->pm->n_nodes, was.node);
+
+		score_put(sc, piece, cost_is_less(next.cost, here) ? next.spot : was);
+	}
+}

@@ -244,6 +244,31 @@ static void each_selected_topic_becomes_even_although_the_totals_are(void **stat
 	assert_int_equal(plan->n_findings, 0);
 }
 
+/* Each topic has a large and a small partition on half of the brokers. The totals are even. */
+static void many_selected_topics_move_only_their_small_replicas(void **state)
+{
+	enum { BROKERS = 24, TOPICS = 100 };
+	char names[TOPICS][8];
+	const char *selected[TOPICS];
+
+	fp = fixture_plan_new(BROKERS);
+	for (int t = 0; t < TOPICS; t++) {
+		str_printf(names[t], sizeof(names[t]), "t%d", t);
+		selected[t] = names[t];
+		for (int p = 0; p < BROKERS; p++)
+			*fixture_plan_partition(fp, names[t], p) =
+				(struct fixture_partition){ .replicas = { 1 + p / 2 * 2 + t % 2 },
+					.n_replicas = 1,
+					.bytes = p % 2 ? 100 : 1000 };
+	}
+	strset_fill(&selection, selected, TOPICS);
+	make(GOAL_REBALANCE, "");
+	assert_int_equal(plan->n_findings, 0);
+	assert_int_equal(plan->n, TOPICS * BROKERS / 2);
+	for (size_t i = 0; i < plan->n; i++)
+		assert_int_equal(plan->v[i].partition % 2, 1);
+}
+
 static int random_below(int n)
 {
 	static uint32_t state;
@@ -453,6 +478,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_rebalance_keeps_to_its_limits),
 	TEST(selected_topics_of_one_partition_even_out_the_totals),
 	TEST(each_selected_topic_becomes_even_although_the_totals_are),
+	TEST(many_selected_topics_move_only_their_small_replicas),
 	TEST(random_topics_end_with_even_replicas_and_leaders),
 	TEST(a_topic_is_even_by_bytes_unless_its_partitions_are_alike),
 	TEST(a_topic_moves_evenly_to_brokers_and_keeps_what_is_there),
