@@ -35,6 +35,15 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} has not been OK for 10 minutes. Run kafops status."
 
+      # The job must read the folder of the runs: give it your team's --runs-dir.
+      # --warning run-needs-attention=off doesn't change this gauge, so remove the rule too.
+      - alert: KafopsRunNeedsAttention
+        expr: kafops_findings{kind="run-needs-attention"} > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A run on {{ $labels.cluster }} needs a person. Run kafops status."
+
       # The whole cluster may be down.
       - alert: KafkaUnknown
         expr: kafops_status == 3

@@ -626,6 +626,10 @@ static bool check(const struct options *opt, struct err *err)
 		return err_set(err, ERR_USAGE, "wait for what? Write --until healthy, --until deleted, --until moved or --until caught-up");
 	if (str_same(command, "wait") && (opt->until == UNTIL_CAUGHT_UP) != (opt->group != NULL))
 		return err_set(err, ERR_USAGE, opt->group ? "--group needs --until caught-up" : "which groups? Write --group PATTERN");
+	if (opt->value[OPT_RUN] != NULL && opt->until != UNTIL_MOVED)
+		return err_set(err, ERR_USAGE, "--run needs --until moved");
+	if (opt->value[OPT_RUN] != NULL && opt->topic_pattern != NULL)
+		return err_set(err, ERR_USAGE, "--run is about the whole run, so it doesn't work with --topic");
 	if (str_same(command, "report") && opt->since.ms > clock_wall().ms)
 		return err_set(err, ERR_USAGE, "--since is in the future, so there is nothing to report");
 	if (opt->max_behind > 0 && opt->group == NULL)

@@ -7,6 +7,7 @@ libbatch_a_SOURCES = \
 	include/batch/diagnosis.h \
 	include/batch/groups.h \
 	include/batch/job.h \
+	include/batch/open_runs.h \
 	include/batch/plan_request.h \
 	include/batch/print.h \
 	include/batch/rates.h \
@@ -59,6 +60,7 @@ libbatch_a_SOURCES = \
 	src/batch/duties.c \
 	src/batch/groups.c \
 	src/batch/job.c \
+	src/batch/open_runs.c \
 	src/batch/plan_request.c \
 	src/batch/print.c \
 	src/batch/rates.c \

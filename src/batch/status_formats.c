@@ -137,7 +137,7 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 
 		if (kind == HEALTH_BROKER_SLOW)
 			is_named = is_healthy; /* else the summary has it */
-		if (kind == HEALTH_DIR_FULL && found->count > 0)
+		if ((kind == HEALTH_DIR_FULL || kind == HEALTH_RUN_ATTENTION) && found->count > 0)
 			is_in_summary = !is_healthy && strstr(answer->report.summary, found->text);
 		if (found->count == 0 || !is_named || is_in_summary)
 			continue;

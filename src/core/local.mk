@@ -112,6 +112,7 @@ libcore_a_SOURCES = \
 	include/core/rounds/narrow.h \
 	include/core/rounds/round.h \
 	include/core/rounds/store.h \
+	include/core/run/alarm.h \
 	include/core/run/driver.h \
 	include/core/run/part.h \
 	include/core/run/reversal.h \
@@ -398,6 +399,7 @@ libcore_a_SOURCES = \
 	src/core/rounds/rounds_parts.h \
 	src/core/rounds/searches.c \
 	src/core/rounds/store.c \
+	src/core/run/alarm.c \
 	src/core/run/checks/cancel_check.c \
 	src/core/run/checks/goal_result.c \
 	src/core/run/checks/goal_state.c \
@@ -416,6 +418,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/driver.c \
 	src/core/run/driver/follow.c \
 	src/core/run/driver/gates.c \
+	src/core/run/driver/limits.c \
 	src/core/run/driver/lists.c \
 	src/core/run/driver/load.c \
 	src/core/run/driver/measure.c \

@@ -62,6 +62,25 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
         exp_samples: []
+  - name: a run that needs a person raises an alert
+    interval: 1m
+    input_series:
+      - {series: 'kafops_status{cluster="a"}', values: 1+0x3}
+      - {series: 'kafops_findings{cluster="a",kind="run-needs-attention"}', values: 1+0x3}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="KafopsRunNeedsAttention"}', value: 1}]
+  - name: an interrupted run and a short alarm raise none
+    interval: 1m
+    input_series:
+      - {series: 'kafops_status{cluster="a"}', values: 0 0 1 1}
+      - {series: 'kafops_findings{cluster="a",kind="run-unfinished"}', values: 1+0x3}
+      - {series: 'kafops_findings{cluster="a",kind="run-needs-attention"}', values: 0 0 1 1}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
   - name: a changing status raises an alert
     interval: 1m
     input_series:

@@ -22,7 +22,7 @@ env -i "${harness_env[@]}" "$KAFOPS" events --watch --bootstrap-server "$address
 writer=$!
 at_exit "kill $writer 2>/dev/null"
 poll test -s "$file"
-printf 'kafops-events\t4' 1<>"$file"
+printf 'kafops-events\t5' 1<>"$file"
 is 'a history that only its writer can read is a gap' "$(answer_of '[.items[].event]' events)" '0 ["gap"]'
 kill "$writer"
 wait "$writer"

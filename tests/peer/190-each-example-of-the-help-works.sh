@@ -93,7 +93,7 @@ prepare()
     *replay*) cp "$top_srcdir/tests/tui/traces/cluster.trace" "$home/night.trace" ;;
     *json-file* | *drain-2*) shell 'kafops plan --cluster prod --drain 2 --output-file drain.json' ;;&
     *--control* | *--resume* | *--cancel*) shell "$run --parallel 1 --for 1ms"; [ $? = 4 ] ;;
-    *--report* | *--undo*) shell "$run" ;;
+    *--report* | *--undo* | *--run\ *) shell "$run" ;;
     esac
 }
 

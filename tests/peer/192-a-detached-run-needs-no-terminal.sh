@@ -72,6 +72,7 @@ poll grep -q 'is stale' "$runs"/lost-*.json
 leap 901
 ok 'a process that has lost its cluster for good ends' poll has_no_run_process
 given '{brokers: {"*": {up: true}}}'
+ok '... and status warns of that' grep -q '^KAFOPS WARNING - run lost has lost its driver' <(alone status --output nagios)
 console_start --operate --bootstrap-server "$address"
 ok '... and the next console says why' wait_text 'No connection for 15m'
 ok '... and offers the run' screen_has 'Run lost is unfinished'
@@ -83,6 +84,6 @@ printf '#!/bin/sh\nmkdir used 2>/dev/null && echo a-token\n' >once && chmod +x o
 printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=OAUTHBEARER "sasl.oauthbearer.token.command=$scratch/once" >once.properties
 detach token --additional --command-config once.properties >/dev/null
 status_has() { alone status 2>&1 | tr -s '\n ' ' ' | grep -q "$1"; }
-ok "status says why a run's process can't log in" poll status_has 'Run token is waiting.*token.command: the command exited'
+ok "status says why a run's process can't log in" poll status_has 'Run token has a driver that can.t act.*token.command: the command exited'
 interrupt_runs
 done_testing

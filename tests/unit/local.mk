@@ -62,6 +62,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_record.c \
 	tests/unit/core/test_released_runs.c \
 	tests/unit/core/test_run.c \
+	tests/unit/core/test_run_alarm.c \
 	tests/unit/core/test_run_alone.c \
 	tests/unit/core/test_run_goals.c \
 	tests/unit/core/test_run_saver.c \

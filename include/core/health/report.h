@@ -38,6 +38,7 @@ enum health_kind {
 	HEALTH_SUSPECTED_PROBLEM,
 	HEALTH_INCOMPLETE,
 	HEALTH_CREATING,
+	HEALTH_RUN_ATTENTION, /* a warning that doesn't change the headline */
 	HEALTH_UNCHECKED,
 	HEALTH_BROKER_SLOW,
 	HEALTH_DIR_FILLING,
@@ -93,7 +94,10 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 /* False: the data is stale, so the count of this kind is an old one. */
 bool health_is_current(const struct health_report *report, enum health_kind kind);
 
-/* The run is open, and needs a person: it is paused or stalled, or has no process. */
+/* A summary leaves this kind out, because a worse finding in `of` covers it. */
+bool health_is_outranked(const struct health_finding *of, enum health_kind kind);
+
+/* The run is open, and is paused or stalled, or has no working process. */
 bool health_run_is_unfinished(const struct run_entry *entry);
 /* It has set a rate, and hasn't restored it. */
 bool health_run_throttles(const struct run_entry *entry);

@@ -122,6 +122,18 @@ struct run_settings {
 
 enum run_mode { RUN_ACTIVE, RUN_PAUSED, RUN_STOPPING, RUN_CANCELLING };
 
+/* What a run waits for, if only a person can provide it. */
+enum run_limit {
+	LIMIT_NONE,
+	LIMIT_FILL,      /* no partition can start, because a target log dir lacks the room */
+	LIMIT_FULL_DISK, /* kafops has paused or stopped the run */
+	LIMIT_THROTTLE_BROKEN,
+	LIMIT_THROTTLE_REFUSED,
+	LIMIT_THROTTLE_REMAINS,
+	LIMIT_UNCONFIRMED,
+	RUN_LIMITS
+};
+
 /* A line of the transcript. */
 struct run_note {
 	wall_ms at;
@@ -157,6 +169,7 @@ struct run {
 	struct run_process process;
 	struct run_settings settings;
 	enum run_mode mode;
+	enum run_limit limit;
 	bool only_cancels;           /* from run_new_cancel */
 	bool refuses_outages;        /* unless accepted; false in runs before version 6 */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */

@@ -17,6 +17,7 @@ struct run_entry {
 	const struct driver_status *posted; /* by another process that drives it; may be NULL */
 	bool is_unseen;      /* this user has detached the run, and no console has shown its end */
 	bool is_interrupted; /* by runner_leave_processes */
+	bool is_handed_over; /* no process holds the run, but a new one is about to take it */
 	bool is_stalled;     /* the holder is suspended, or doesn't renew its lock */
 	bool is_withdrawn;   /* our last order, because the holder didn't take it; see `refusal` */
 	bool has_orders;     /* from this process, which the holder hasn't carried out yet */
@@ -39,6 +40,8 @@ struct run_list {
 
 /* A run's name is its id without date and time. Several runs can have the same name. */
 size_t run_name_length(const char *id);
+/* The run is open, and a process drives it or is about to. It may be paused or stalled. */
+bool run_entry_is_working(const struct run_entry *entry);
 /* Of the process that drives the run, whichever that is. May be NULL. */
 const struct driver_status *run_entry_status(const struct run_entry *entry);
 /* The run has named what it waits for, here or in the file of another process. */

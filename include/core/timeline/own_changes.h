@@ -13,6 +13,21 @@ struct run_list;
 void own_changes_add_runs(struct timeline *tl, const struct run_list *runs);
 void own_changes_add_record(struct timeline *tl, const struct record *re);
 
+/* What one process has seen of the runs that need a person. {0}: it hasn't looked yet. */
+struct seen_alarms {
+	uint64_t hash;
+	wall_ms since; /* the alarms have been as they are now */
+	bool is_late;  /* they were so at the first look, and began at an unknown time */
+	bool is_recorded;
+};
+
+/*
+ * Adds an event when a run begins or ceases to need a person. The timeline must have its history,
+ * which was recorded until `recorded` ({0}: never).
+ */
+void own_changes_add_alarms(struct timeline *tl, const struct run_list *runs,
+	struct seen_alarms *seen, wall_ms recorded);
+
 /* The record is a request of a run or of a rescue, and so no change of its own. */
 bool own_changes_is_step(const struct record *re);
 /* -1: the item is about no partition. */

@@ -40,6 +40,7 @@ enum timeline_kind {
 	TIMELINE_BROKER_SILENT, /* broker; name: its host; after: how long, if it has ended */
 	TIMELINE_DIR_FULL, /* broker; name: the log dir; after: "96 % full", or NULL if it has room
 			    */
+	TIMELINE_RUN_ATTENTION, /* run; name: the cause; after: its text. Both NULL: it has ended */
 	TIMELINE_KINDS
 };
 

@@ -2,9 +2,11 @@
 /* The calls of console and batch, and the runner's timers. */
 #include "runner_parts.h"
 
+#include <signal.h>
 #include <string.h>
 
 #include "app/audit.h"
+#include "app/exit.h"
 #include "core/run/run_check.h"
 
 enum { SCAN_MS = 1000, ORDER_POLL_MS = 100 };
@@ -217,10 +219,23 @@ bool runner_is_leaving(const struct runner *rn)
 	return false;
 }
 
+/* A person interrupts with Ctrl-C or kill. */
+static void judge_signal(struct runner *rn)
+{
+	int sig = exit_signal();
+	char why[64];
+
+	if (sig == 0 || sig == SIGINT || sig == SIGQUIT || sig == SIGTERM)
+		return;
+	str_printf(why, sizeof(why), "It got signal %d.", sig);
+	runner_give_up(rn, sig == SIGHUP ? "It lost its terminal or login." : why);
+}
+
 void runner_stop(struct runner *rn)
 {
 	if (rn->is_stopped)
 		return;
+	judge_signal(rn);
 	rn->is_stopped = true;
 	if (rn->op->run_gate != NULL)
 		gate_stop(rn->op->run_gate);

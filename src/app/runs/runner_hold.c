@@ -245,6 +245,8 @@ void hold_release(struct runner *rn, struct run_slot *slot)
 
 	if (is_on_purpose && slot_is_open(slot)) {
 		process->name = NULL;
+		if (rn->is_stopped)
+			slot->run->limit = LIMIT_NONE;
 		slot->run->gen++;
 	}
 	check_file(slot);

@@ -141,6 +141,7 @@ static struct run_entry entry_of(const struct runner *rn, const struct run_slot 
 		.posted = slot->posted_texts != NULL ? &slot->posted : NULL,
 		.is_unseen = slot->is_unseen,
 		.is_interrupted = slot->is_interrupted,
+		.is_handed_over = folder_awaits_process(rn, slot),
 		.has_orders = slot->n_sent > 0 || slot->is_obeying,
 		.refusal = text_of(&slot->refusal),
 		.error = text_of(&slot->error),

@@ -29,6 +29,7 @@ struct run_slot {
 	struct err error;
 	char holder[LEASE_HOLDER_MAX]; /* "": none */
 	bool is_stalled;               /* the holder */
+	bool is_handed_over;           /* at the last scan */
 	bool has_requested_journal, has_settled_journal;
 
 	struct lease *lease;   /* NULL: this process doesn't drive the run */
@@ -159,6 +160,8 @@ struct run_slot *folder_find(const struct runner *rn, const char *id);
 struct run_slot *folder_add(struct runner *rn, const char *id, const char *path);
 void folder_remove(struct runner *rn, struct run_slot *slot);
 void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits);
+/* The run has no holder, but its new process may still be starting. */
+bool folder_awaits_process(const struct runner *rn, const struct run_slot *slot);
 
 /* runner_list.c. Rebuilds the list. Returns the entry of `wanted`, which may be NULL. */
 const struct run_entry *runner_publish(struct runner *rn, const struct run_slot *wanted);

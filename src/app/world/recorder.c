@@ -52,6 +52,7 @@ struct recorder {
 	struct timeline_gap gap;
 	struct strbuf state; /* of the cluster, when the gap began */
 	struct journal_place journal;
+	struct seen_alarms alarms;
 	uint64_t runs_version, reported, recalled;
 	bool needs_partition_recall;
 	wall_ms now; /* of the last update, like `mono` */
@@ -222,6 +223,7 @@ static void end_gap(struct recorder *rc)
 	rc->gap.to = rc->now;
 	rc->archive.reader.to = (wall_ms){ rc->now.ms + TIMELINE_SKEW_MS };
 	rc->next_tick = rc->mono;
+	rc->alarms = (struct seen_alarms){ 0 };
 	timeline_put_unknown(&rc->tl, rc->now);
 	enter(rc, RECORDER_FOLLOWING);
 }
@@ -367,6 +369,8 @@ static void tick(struct recorder *rc)
 		(age > COMPARE_MS || !reconstruct_more(&rc->tl, rc->facts, gap, rc->now)))
 		saved_state_fini(&gap->before);
 	read_runs(rc);
+	if (rc->phase == RECORDER_RECORDING)
+		own_changes_add_alarms(&rc->tl, rc->facts->runs, &rc->alarms, gap->from);
 	if (!is_loading_journal(rc)) /* parsing its tail would delay the first screen */
 		read_journal(rc);
 }

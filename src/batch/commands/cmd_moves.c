@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops moves and kafops throttles: what is being copied, and what limits the copies. */
 #include "batch/groups.h"
+#include "batch/open_runs.h"
 #include "batch/reported.h"
 #include "batch/wait.h"
 #include "batch/watch.h"
 #include "core/moves/moves.h"
+#include "core/run/part.h"
 #include "core/throttles/held_replicas.h"
 #include "view/moves/move_text.h"
+#include "view/moves/run_text.h"
 
 static const char *const move_fields[] = { "topic", "partition", "phase", "adding_replicas",
 	"removing_replicas", "bytes_done", "bytes_total", "bytes_per_s", "seconds_left",
@@ -85,6 +88,52 @@ static void sample_moves(struct batch_job *job)
 	job->is_undecided = true;
 }
 
+static bool lists_move_of(struct batch_job *job, const struct run_entry *entry)
+{
+	const struct move *mv;
+
+	for (size_t i = 0; (mv = moves_at(job->world.moves, i)); i++)
+		if (move_is_active(mv) && run_find(entry->run, mv->topic, mv->partition) &&
+			batch_wants_text(job, mv->topic))
+			return true;
+	return false;
+}
+
+static json_t *idle_run_item(
+	struct batch_job *job, const struct run_entry *entry, const struct run_part *part)
+{
+	const struct plan_entry *target = &part->target;
+	const char *kind = part_keeps_replicas(part) && target->dirs ? "log-dir" : "reassignment";
+	const char *why = open_run_text(job, entry);
+	json_t *item = batch_nulls(move_fields);
+
+	if (job->opt->output == OUTPUT_TABLE) /* a warning has the whole text */
+		why = arena_printf(job->ar, "run %s", run_entry_name(entry, job->ar));
+	json_put(item, "topic", json_text(target->topic));
+	json_put(item, "partition", json_integer(target->partition));
+	json_put(item, "phase", json_text("waiting-for-run"));
+	json_put(item, "why", json_text(why));
+	json_put(item, "owner", json_text(entry->id));
+	json_put(item, "kind", json_text(kind));
+	json_put(item, "target_replicas",
+		value_to_json(value_ids(target->replicas, target->n_replicas)));
+	return item;
+}
+
+/* A run without a move gets one item, so that an empty list means that all is done. */
+static void list_idle_runs(struct batch_job *job)
+{
+	const struct run_list *runs = job->world.facts.runs;
+
+	for (size_t i = 0; i < runs->n; i++) {
+		const struct run_entry *entry = &runs->v[i];
+		const struct run_part *part = open_run_part(job, entry);
+
+		if (part && open_run_counts(entry) && !lists_move_of(job, entry))
+			json_push(job->items, idle_run_item(job, entry, part));
+	}
+}
+
 static void list_moves(struct batch_job *job)
 {
 	if (job->opt->sample > 0)
@@ -96,6 +145,9 @@ static void list_moves(struct batch_job *job)
 	for (size_t i = 0; (mv = moves_at(all, i)); i++)
 		if (batch_wants_text(job, mv->topic))
 			json_push(job->items, item_of(job, mv));
+	if (!job->opt->watch) /* no event would end such an item */
+		list_idle_runs(job);
+	open_runs_report(job);
 	warn_unknown(job);
 	const size_t *by_phase = moves_totals(all)->by_phase;
 	bool has_copies = by_phase[MOVE_COPYING] + by_phase[MOVE_SUBMITTED] > 0;

@@ -1,16 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops wait: follows the cluster until it is healthy, or until what is in progress has ended. */
 #include "app/exit.h"
+#include "app/runs/runner.h"
 #include "base/map.h"
 #include "batch/groups.h"
+#include "batch/open_runs.h"
 #include "batch/wait.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
 #include "core/groups/next.h"
 #include "core/health/report.h"
-#include "core/run/run_list.h"
 #include "view/groups/group_text.h"
 #include "view/moves/move_text.h"
+#include "view/moves/run_text.h"
 #include "view/text/disk_text.h"
 
 enum {
@@ -34,10 +36,11 @@ struct waiting {
 	const char *pending, *failed;
 	const char *wanted[WANTED_MAX]; /* the topics to poll often */
 	size_t n_wanted;
-	struct map *ends; /* of partitions, as first seen: an int64_t by "topic:partition" */
-	bool has_no_group;
-	const char *skipped;             /* names the groups of Connect workers */
-	mono_ms confirm_from;            /* a reading from after this time ends a wait for health */
+	struct map *ends;     /* of partitions, as first seen: an int64_t by "topic:partition" */
+	bool has_no_subject;  /* no group matches, or --run names no run */
+	char *run_id;         /* of --run, whose name a later run can get too */
+	const char *skipped;  /* names the groups of Connect workers */
+	mono_ms confirm_from; /* a reading from after this time ends a wait for health */
 	const char *aborted, *unfetched; /* doubts about groups that count as caught up */
 };
 
@@ -181,27 +184,97 @@ static void check_deletions(struct waiting *wa)
 		add_failed(wa, NULL, "can't read the queue of deletions");
 }
 
-/* Between two batches of a run, nothing moves. */
+/* `run` has ended, and one of its partitions of --topic has failed or was refused. */
+static bool has_failure(struct batch_job *job, const struct run *run)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+		bool has_failed = part->state == PART_FAILED || part->state == PART_REFUSED;
+
+		if (has_failed && batch_wants_text(job, part->target.topic))
+			return true;
+	}
+	return false;
+}
+
+static const char *result_text(struct batch_job *job, const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+	const char *text = arena_printf(
+		job->ar, "run %s has ended: %s", entry->id, run_done_text(run, job->cl, job->ar));
+
+	if (run->is_goal_missed && run->goal_result)
+		return arena_printf(job->ar, "%s. %s", text, run->goal_result);
+	if (run->is_closed)
+		return arena_printf(job->ar, "%s. It was closed, and a throttle may remain", text);
+	return text;
+}
+
+/* Between two partitions of a run, nothing moves. */
 static void check_runs(struct waiting *wa)
 {
-	const struct run_list *runs = wa->job->world.facts.runs;
+	struct batch_job *job = wa->job;
+	const struct run_list *runs = job->world.facts.runs;
 
-	for (size_t i = 0; i < wa->job->cl->n_topics && runs->n > 0; i++) {
-		const struct topic *tp = wa->job->cl->topics[i];
+	for (size_t i = 0; i < runs->n; i++) {
+		const struct run_entry *entry = &runs->v[i];
+		const struct run_part *part = open_run_part(job, entry);
 
-		for (size_t j = 0; j < tp->n_parts; j++) {
-			const struct run_entry *entry =
-				run_list_owner(runs, tp->name, tp->parts[j].id);
-
-			if (entry && entry->held != HELD_BY_NONE &&
-				batch_wants_text(wa->job, tp->name)) {
-				add_pending(wa, tp->name,
-					arena_printf(
-						wa->job->ar, "run %s is in progress", entry->id));
-				return;
-			}
-		}
+		if (part && run_entry_is_working(entry))
+			add_pending(wa, NULL, open_run_text(job, entry));
+		else if (part && open_run_counts(entry))
+			add_failed(wa, NULL, open_run_text(job, entry));
+		else if (!entry->run && entry->held != HELD_BY_NONE)
+			add_pending(wa, NULL,
+				arena_printf(
+					job->ar, "%s drives run %s", entry->holder, entry->id));
+		else if (entry->run && entry->run->ended_at.ms >= wa->begun.ms &&
+			has_failure(job, entry->run))
+			add_failed(wa, NULL, result_text(job, entry));
 	}
+}
+
+/* A script may have started a run just before the wait. */
+static void warn_of_runs(struct batch_job *job)
+{
+	const struct run_list *runs = job->world.facts.runs;
+
+	open_runs_report(job);
+	for (size_t i = 0; i < runs->n; i++) {
+		const struct run *run = runs->v[i].run;
+
+		if (run && run->ended_at.ms > job->now.ms - MOVE_KEPT_MS && has_failure(job, run))
+			batch_warn(job, "%s. To wait for a run's result, use --run",
+				result_text(job, &runs->v[i]));
+	}
+}
+
+/* The run's driver has verified its partitions, so its file decides. */
+static void check_named_run(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	const struct run_entry *entry = NULL;
+	struct err err = { 0 };
+
+	if (wa->run_id)
+		entry = run_entry_named(job->world.facts.runs, wa->run_id);
+	if (!entry || !entry->run)
+		entry = runner_find(job->world.runner, job->opt->run, &err);
+	if (!entry) {
+		wa->has_no_subject = true;
+		add_failed(wa, NULL, arena_strdup(job->ar, err.text));
+		return;
+	}
+	if (!wa->run_id)
+		wa->run_id = mem_strdup(entry->id);
+	const struct run *run = entry->run;
+
+	if (run_entry_is_working(entry))
+		add_pending(wa, NULL, open_run_text(job, entry));
+	else if (run_entry_is_open(entry))
+		add_failed(wa, NULL, open_run_text(job, entry));
+	else if (run->by_state[PART_DONE] < run->n_parts || run->is_goal_missed || run->is_closed)
+		add_failed(wa, NULL, result_text(job, entry));
 }
 
 /* Only a broker's log dirs show a move between them. */
@@ -392,7 +465,7 @@ static void check_groups(struct waiting *wa)
 		check_group(wa, gr);
 	else if (n == 0 && wa->skipped)
 		add_failed(wa, NULL, wa->skipped);
-	else if ((wa->has_no_group = n == 0))
+	else if ((wa->has_no_subject = n == 0))
 		add_failed(wa, NULL,
 			batch_groups_gap(job) ? arena_printf(job->ar, "no group matches, but %s",
 							batch_groups_gap(job))
@@ -451,6 +524,8 @@ static void check(struct waiting *wa)
 		check_deletions(wa);
 	else if (job->opt->until == UNTIL_CAUGHT_UP)
 		check_groups(wa);
+	else if (job->opt->run)
+		check_named_run(wa);
 	else
 		check_moves(wa);
 	confirm_end(wa);
@@ -496,6 +571,8 @@ static void warn_of_doubts(const struct waiting *wa)
 {
 	if (wa->job->groups)
 		batch_warn_unmatched_groups(wa->job);
+	if (wa->job->opt->until == UNTIL_MOVED && !wa->job->opt->run)
+		warn_of_runs(wa->job);
 	if (wa->skipped)
 		batch_warn(wa->job, "skipped, because %s", wa->skipped);
 	if (wa->aborted)
@@ -519,7 +596,8 @@ static int act(struct batch_job *job)
 
 	follow(&wa);
 	map_free(&wa.ends, map_free_block);
-	job->has_failed |= wa.has_no_group;
+	mem_free(&wa.run_id);
+	job->has_failed |= wa.has_no_subject;
 	job->has_match = true; /* no match counts as done */
 	job->is_refused = is_other_cluster(job);
 	if (job->is_refused)

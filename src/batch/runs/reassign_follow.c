@@ -208,6 +208,8 @@ static int end_early(struct follower *fo)
 		warn_aloud(re, "Interrupted.");
 		return exit_status_of_signal(exit_signal());
 	}
+	if (re->job->loop.has_lost_reader)
+		runner_give_up(re->runner, "No program read its output.");
 	warn_aloud(re,
 		re->job->loop.has_lost_reader
 			? "Stopped following, because no program reads the output."
@@ -386,6 +388,15 @@ static bool awaits_orders(const struct reassign *re, const char *id)
 	return entry && entry->has_orders && entry->held == HELD_BY_US;
 }
 
+static const char *wait_command(struct reassign *re, const struct run_entry *entry)
+{
+	SCOPED_STRBUF(words);
+
+	strbuf_put(&words, "wait --until moved --run ");
+	strbuf_put_shell(&words, entry->argument);
+	return reassign_other_command(re, words.s);
+}
+
 static int detach(struct reassign *re, const char *id)
 {
 	struct err err = { 0 };
@@ -405,6 +416,7 @@ static int detach(struct reassign *re, const char *id)
 		batch_note(re->job, "Run %s continues in %s.", id, entry->holder);
 		batch_note(
 			re->job, "To watch it: %s", reassign_other_command(re, "reassign --runs"));
+		batch_note(re->job, "To wait for its result: %s", wait_command(re, entry));
 		batch_note(
 			re->job, "To stop it: %s --stop", reassign_command(re, "--control", entry));
 	} else if (run_entry_is_open(entry)) {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` that only read: --verify, --list, --runs and --report. */
+#include "batch/open_runs.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "reassign.h"
@@ -42,7 +43,7 @@ int reassign_verify(struct reassign *re)
 		const struct run_entry *owner = set_owner(re, row);
 
 		/* A live run will still send the partition, or change its log dir. */
-		if (found.state == PART_FAILED && owner && owner->held == HELD_BY_OTHER &&
+		if (found.state == PART_FAILED && owner && run_entry_is_working(owner) &&
 			!row->part->is_cancelling && row->part->state < PART_DONE &&
 			ids_same(row->target.replicas, row->target.n_replicas,
 				row->part->target.replicas, row->part->target.n_replicas))
@@ -58,6 +59,25 @@ int reassign_verify(struct reassign *re)
 	if (n[PART_FAILED] + n[PART_UNKNOWN] > 0)
 		return EXIT_SOME_FAILED;
 	return n[PART_DONE] < re->plan->n ? EXIT_IN_PROGRESS : EXIT_DONE;
+}
+
+/* A run without a move gets one item, so that an empty list means that all is done. */
+static void list_idle_runs(struct reassign *re)
+{
+	const struct run_list *runs = re->job->world.facts.runs;
+
+	for (size_t i = 0; i < runs->n; i++) {
+		const struct run_entry *entry = &runs->v[i];
+		const struct run_part *part = open_run_part(re->job, entry);
+
+		if (!part || !open_run_counts(entry) || reassign_names_run(re, entry))
+			continue;
+		struct reassign_row *row = reassign_add(re, &part->target, part->state);
+
+		row->run = entry->id;
+		row->part = part;
+	}
+	open_runs_report(re->job);
 }
 
 int reassign_list(struct reassign *re)
@@ -90,6 +110,7 @@ int reassign_list(struct reassign *re)
 					mv->phase == MOVE_SUBMITTED && !mv->copies ? PART_SUBMITTED
 										   : PART_COPYING));
 	}
+	list_idle_runs(re);
 	if (re->n_rows == 0 && !re->job->is_undecided && !gap)
 		batch_note(re->job, "no reassignment is in progress");
 	if (moves_totals(re->job->world.moves)->n_active > 0)
@@ -114,7 +135,7 @@ const char *reassign_run_state(const struct run_entry *entry)
 {
 	if (!run_entry_is_open(entry) || entry->is_stalled || entry->run->mode == RUN_PAUSED)
 		return run_entry_state(entry).text;
-	if (entry->held == HELD_BY_NONE)
+	if (!run_entry_is_working(entry))
 		return "interrupted";
 	return entry->run->mode == RUN_ACTIVE ? "running" : run_mode_names[entry->run->mode];
 }

@@ -12,7 +12,7 @@
 #include "core/problems/problems.h"
 #include "core/problems/under_cause.h"
 #include "core/rates/full_dirs.h"
-#include "core/run/run_list.h"
+#include "core/run/alarm.h"
 
 /* ---- one topic ---- */
 
@@ -345,9 +345,12 @@ static void add_blocked_work(
 		of[HEALTH_DELETION_WAITING].count > 0 && i < deletions_count(in->deletions); i++)
 		if (deletions_at(in->deletions, i)->state == DELETION_WAITING)
 			add_deletion(all, deletions_at(in->deletions, i));
-	for (size_t i = 0; of[HEALTH_RUN_UNFINISHED].count > 0 && i < in->runs->n; i++)
-		if (health_run_is_unfinished(&in->runs->v[i]))
-			add(all, CAUSE_RUN_UNFINISHED, BROKER_NONE, i)->run = &in->runs->v[i];
+	for (size_t i = 0; in->runs && i < in->runs->n; i++) {
+		const struct run_entry *entry = &in->runs->v[i];
+
+		if (run_needs_person(entry) || health_run_is_unfinished(entry))
+			add(all, CAUSE_RUN_UNFINISHED, BROKER_NONE, i)->run = entry;
+	}
 }
 
 static int worst_first(const void *left, const void *right)

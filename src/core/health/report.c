@@ -14,7 +14,7 @@
 #include "core/problems/problems.h"
 #include "core/rates/full_dirs.h"
 #include "core/rates/rates.h"
-#include "core/run/run_list.h"
+#include "core/run/alarm.h"
 
 static const struct {
 	const char *name;
@@ -37,6 +37,7 @@ static const struct {
 	[HEALTH_SUSPECTED_PROBLEM] = { "suspected-problem", HEALTH_UNKNOWN },
 	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
 	[HEALTH_CREATING] = { "being-created", HEALTH_OK },
+	[HEALTH_RUN_ATTENTION] = { "run-needs-attention", HEALTH_WARNING },
 	[HEALTH_UNCHECKED] = { "unchecked", HEALTH_OK },
 	[HEALTH_BROKER_SLOW] = { "broker-slow", HEALTH_OK },
 	[HEALTH_DIR_FILLING] = { "log-dir-filling", HEALTH_OK },
@@ -140,8 +141,8 @@ bool health_run_is_unfinished(const struct run_entry *entry)
 {
 	if (!entry->run || entry->run->ended_at.ms != 0)
 		return false;
-	return entry->held == HELD_BY_NONE || entry->is_stalled || entry->run->mode == RUN_PAUSED ||
-		run_entry_failure(entry);
+	return !run_entry_is_working(entry) || entry->is_stalled ||
+		entry->run->mode == RUN_PAUSED || run_entry_failure(entry);
 }
 
 bool health_run_throttles(const struct run_entry *entry)
@@ -157,10 +158,17 @@ static void find_runs(struct survey *su)
 	const struct run_list *runs = su->in->runs;
 
 	su->of[HEALTH_RUN_UNFINISHED].is_undecided = !runs || runs->error;
+	su->of[HEALTH_RUN_ATTENTION].is_undecided = !runs || runs->error;
 	for (size_t i = 0; runs && i < runs->n; i++) {
 		const struct run_entry *entry = &runs->v[i];
-		bool is_driven = entry->held && !entry->is_stalled && !run_entry_failure(entry);
+		struct run_alarm alarm = run_alarm_of(entry, su->ar);
+		bool is_driven = run_entry_is_working(entry) && !entry->is_stalled &&
+			!run_entry_failure(entry);
 
+		if (alarm.cause)
+			add(su, HEALTH_RUN_ATTENTION, 1,
+				arena_printf(su->ar, "run %.*s %s", (int)run_name_length(entry->id),
+					entry->id, alarm.brief));
 		if (health_run_is_unfinished(entry))
 			add(su, HEALTH_RUN_UNFINISHED, 1,
 				arena_printf(su->ar, "run %.*s is %s%s",
@@ -470,14 +478,19 @@ static void mark_undecided(struct survey *su)
 	of[HEALTH_MOVE_STUCK].is_undecided = !cluster_shows_moves(cl);
 }
 
+bool health_is_outranked(const struct health_finding *of, enum health_kind kind)
+{
+	if (kind == HEALTH_RUN_UNFINISHED)
+		return of[HEALTH_RUN_ATTENTION].count > 0;
+	return kind == HEALTH_DIR_FILLING && of[HEALTH_DIR_FULL].count > 0;
+}
+
 /* The texts of the kinds from `first` to `last`, after `text`. */
 static const char *listed(
 	const struct survey *su, const char *text, enum health_kind first, enum health_kind last)
 {
 	for (enum health_kind kind = first; kind <= last; kind++) {
-		bool is_outranked = kind == HEALTH_DIR_FILLING && su->of[HEALTH_DIR_FULL].count > 0;
-
-		if (su->of[kind].count > 0 && !is_outranked)
+		if (su->of[kind].count > 0 && !health_is_outranked(su->of, kind))
 			text = joined(su->ar, text, su->of[kind].text);
 	}
 	return text;

@@ -13,6 +13,13 @@ size_t run_name_length(const char *id)
 	return len > stamp && str_starts(id + len - stamp, "-2") ? len - stamp : len;
 }
 
+bool run_entry_is_working(const struct run_entry *entry)
+{
+	if (entry->run == NULL || entry->run->ended_at.ms != 0)
+		return false;
+	return entry->held != HELD_BY_NONE || entry->is_handed_over;
+}
+
 const struct driver_status *run_entry_status(const struct run_entry *entry)
 {
 	return entry->posted ? entry->posted : entry->status;

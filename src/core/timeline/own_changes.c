@@ -4,13 +4,16 @@
 
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "base/str.h"
 #include "core/change/rescue.h"
-#include "core/run/run_list.h"
+#include "core/run/alarm.h"
 
 enum { LAG_MS = 10000 }; /* another process can see the last changes of a run so much later */
 enum { RESCUE_MS = 300000 };
+enum { ALARM_HOLD_MS = 3000 }; /* a shorter alarm, or a shorter break in one, is no event */
 
 /* False: the timeline has the event, or has dropped it. */
 static bool is_missing(const struct timeline *tl, const struct timeline_event *ev)
@@ -100,6 +103,59 @@ void own_changes_add_runs(struct timeline *tl, const struct run_list *runs)
 		add_throttle_changes(tl, runs->v[i].run);
 		add_move(tl, runs->v[i].run, TIMELINE_MOVE_ENDED, ar);
 	}
+	arena_free(&ar);
+}
+
+static const struct timeline_event *last_alarm(const struct timeline *tl, const char *run)
+{
+	for (size_t i = tl->n; i-- > 0;)
+		if (tl->v[i]->ev.kind == TIMELINE_RUN_ATTENTION && str_same(tl->v[i]->ev.run, run))
+			return &tl->v[i]->ev;
+	return NULL;
+}
+
+static void add_alarm(struct timeline *tl, const struct run_entry *entry,
+	const struct seen_alarms *seen, wall_ms recorded, struct arena *ar)
+{
+	const struct timeline_event *last = last_alarm(tl, entry->id);
+	struct timeline_event ev = timeline_event_of(TIMELINE_RUN_ATTENTION, seen->since);
+	struct run_alarm alarm = run_alarm_of(entry, ar);
+
+	if (str_same(alarm.cause, last ? last->name : NULL))
+		return;
+	ev.run = entry->id;
+	ev.name = alarm.cause;
+	if (alarm.cause)
+		ev.after = arena_printf(ar, "%s. %s", alarm.brief, alarm.detail);
+	if (seen->is_late) {
+		ev.is_reconstructed = true;
+		ev.from = wall_latest(entry->run->started_at, recorded);
+		ev.from.ms = MIN(ev.from.ms, ev.at.ms - 1);
+	}
+	timeline_close(tl, timeline_open(tl, &ev));
+}
+
+void own_changes_add_alarms(struct timeline *tl, const struct run_list *runs,
+	struct seen_alarms *seen, wall_ms recorded)
+{
+	struct arena *ar = arena_new(0);
+	bool is_first = seen->since.ms == 0;
+	uint64_t hash = 0;
+
+	for (size_t i = 0; runs && i < runs->n; i++) {
+		const char *cause = run_alarm_of(&runs->v[i], ar).cause;
+
+		if (cause)
+			hash += hash_text(hash_text(HASH_START, runs->v[i].id), cause);
+	}
+	if (is_first || hash != seen->hash || seen->since.ms > tl->now.ms)
+		*seen = (struct seen_alarms){ .hash = hash, .since = tl->now, .is_late = is_first };
+	bool is_due = is_first || tl->now.ms - seen->since.ms >= ALARM_HOLD_MS;
+
+	for (size_t i = 0; is_due && !seen->is_recorded && runs && i < runs->n; i++)
+		if (runs->v[i].run)
+			add_alarm(tl, &runs->v[i], seen, recorded, ar);
+	seen->is_recorded |= is_due;
 	arena_free(&ar);
 }
 

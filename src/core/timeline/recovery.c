@@ -22,6 +22,8 @@ static bool ends(const struct timeline_event *later, const struct timeline_event
 		return later->kind == fault->kind && has_same_broker &&
 			str_same(later->name, fault->name) && !str_same(later->after, "unknown") &&
 			timeline_severity(later) == SEVERITY_INFO;
+	case TIMELINE_RUN_ATTENTION:
+		return later->kind == fault->kind && str_same(later->run, fault->run);
 	case TIMELINE_CONTROLLER_CHANGED:
 		return later->kind == fault->kind && later->broker != BROKER_NONE;
 	default:

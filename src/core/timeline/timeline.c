@@ -41,7 +41,7 @@ static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-dow
 	"partitions-added", "topic-created", "topic-deleted", "topic-recreated", "config-changed",
 	"move-started", "move-ended", "deletion-started", "deletion-ended", "dir-offline",
 	"dir-online", "kafops-change", "gap", "data-lost", "group-state-changed", "broker-silent",
-	"dir-full" };
+	"dir-full", "run-needs-attention" };
 
 const char *timeline_kind_name(enum timeline_kind kind)
 {
@@ -61,7 +61,7 @@ enum severity timeline_severity(const struct timeline_event *ev)
 	if (ev->kind == TIMELINE_BROKER_DOWN || ev->kind == TIMELINE_ISR_SHRUNK ||
 		ev->kind == TIMELINE_BROKER_SILENT)
 		return SEVERITY_WARNING;
-	if (ev->kind == TIMELINE_DIR_FULL && ev->after)
+	if ((ev->kind == TIMELINE_DIR_FULL || ev->kind == TIMELINE_RUN_ATTENTION) && ev->after)
 		return SEVERITY_WARNING;
 	/* While the event is open, an election may follow. */
 	if (ev->kind == TIMELINE_CONTROLLER_CHANGED && ev->broker == BROKER_NONE && !ev->is_open)

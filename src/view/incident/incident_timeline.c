@@ -35,6 +35,7 @@ static const char *const openings[TIMELINE_KINDS] = {
 	[TIMELINE_GROUP_STATE] = "State of group",
 	[TIMELINE_BROKER_SILENT] = "Unreachable: broker",
 	[TIMELINE_DIR_FULL] = "Disk space on",
+	[TIMELINE_RUN_ATTENTION] = "Attention:",
 };
 
 static enum event_rank rank_of(const struct incident_draft *dr, const struct timeline_event *ev)
@@ -138,7 +139,7 @@ static void add_event(struct incident_draft *dr, const struct timeline_event *ev
 	if (ev->from.ms)
 		range = arena_printf(
 			dr->ar, ", at some time after %s", incident_time(dr, ev->from));
-	if (ev->run)
+	if (ev->run && ev->kind != TIMELINE_RUN_ATTENTION)
 		opening = ev->kind == TIMELINE_MOVE_ENDED ? "End of" : "Throttle of";
 	struct incident_line *line = incident_add(dr, INCIDENT_TIMELINE,
 		timeline_kind_name(ev->kind), incident_time(dr, ev->at), "%s %s%s.", opening,

@@ -11,6 +11,7 @@
 #include "core/problems/inter_broker.h"
 #include "core/problems/problems.h"
 #include "core/rescue/offline.h"
+#include "core/run/alarm.h"
 #include "core/traffic/traffic.h"
 #include "view/duties/duty_views.h"
 #include "view/list/advice.h"
@@ -558,11 +559,19 @@ static struct cause_text run_unfinished(
 		.arg = entry->id,
 	};
 
+	struct run_alarm alarm = run_alarm_of(entry, wr->ar);
+
+	if (alarm.cause) {
+		text.subject = arena_printf(wr->ar, "Run %s", run_entry_name(entry, wr->ar));
+		text.state = alarm.brief;
+		text.detail = alarm.detail;
+	}
+	if (alarm.cause && !run_entry_is_working(entry) && health_run_throttles(entry))
+		text.detail = arena_printf(wr->ar, "%s Its throttles are still set.", alarm.detail);
 	if (entry->is_stalled && entry->holder) {
 		text.step =
 			arena_printf(wr->ar, "Continue or end %s, which drives it.", entry->holder);
 	} else if (run_entry_failure(entry)) {
-		text.detail = run_entry_failure(entry);
 		text.step = "Until you fix that, the run can't pause for a full disk.";
 	}
 	return text;

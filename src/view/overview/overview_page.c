@@ -335,7 +335,7 @@ static bool is_shown_elsewhere(enum health_kind kind)
 static bool is_outranked(const struct health_report *report, enum health_kind kind)
 {
 	if (report->headline != HEADLINE_UNHEALTHY)
-		return kind == HEALTH_DIR_FILLING && report->of[HEALTH_DIR_FULL].count > 0;
+		return health_is_outranked(report->of, kind);
 	return kind > HEALTH_LISTENER_MISSING && kind != HEALTH_INCOMPLETE &&
 		kind != HEALTH_BROKER_SLOW;
 }

@@ -213,6 +213,17 @@ static const char *run_text(const struct timeline_event *ev, struct arena *ar)
 	return arena_printf(ar, "run %s: %s", ev->run, ev->after ? ev->after : n);
 }
 
+/* An event's text has no full stop at its end. */
+static const char *attention_text(
+	const struct timeline_event *ev, const char *noun, struct arena *ar)
+{
+	const char *state = ev->after ? ev->after : "no longer needs attention";
+	bool has_stop = str_ends(state, ".") && !str_ends(state, "...");
+
+	return arena_printf(ar, "%s %s %.*s", noun, ev->run ? ev->run : "?",
+		(int)strlen(state) - has_stop, state);
+}
+
 /* The values are in the order of the names in the command's effect. */
 static const char *command_text(const struct timeline_event *ev, struct arena *ar)
 {
@@ -301,6 +312,8 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 		return config_text(ev, ar);
 	case TIMELINE_KAFOPS_CHANGE:
 		return ev->run ? run_text(ev, ar) : command_text(ev, ar);
+	case TIMELINE_RUN_ATTENTION:
+		return attention_text(ev, "run", ar);
 	case TIMELINE_DATA_LOST:
 		return loss_text(ev, ar);
 	case TIMELINE_GROUP_STATE:
@@ -403,6 +416,8 @@ static const char *untimed_sentence(const struct timeline_event *ev, struct aren
 		return topic_sentence(ev, "recreated", ar);
 	case TIMELINE_DELETION_STARTED:
 		return topic_sentence(ev, "queued for deletion", ar);
+	case TIMELINE_RUN_ATTENTION:
+		return attention_text(ev, "Run", ar);
 	case TIMELINE_GROUP_STATE:
 		return group_sentence(ev, ar);
 	default:

@@ -18,6 +18,7 @@
 #include "base/mem.h"
 #include "core/change/port_write.h"
 #include "core/cluster/outcome.h"
+#include "core/run/alarm.h"
 #include "core/run/run_check.h"
 #include "io/files/teamfile.h"
 #include "src/app/session/session_parts.h"
@@ -789,6 +790,41 @@ static void an_order_that_the_holder_is_reading_is_not_called_withdrawn(void **s
 	assert_true(runner_withdraw(bob.rn));
 }
 
+static void a_refused_order_does_not_hide_that_the_driver_has_died(void **state)
+{
+	struct run_order unknown = { ORDER_CANCEL, .topic = "none" };
+	struct run *run = new_run("one", 0);
+
+	start(&ann, "one", 0);
+	runner_free(&ann.rn);
+	pass(&bob, 1000);
+	assert_false(run_needs_person(first(&bob)));
+	run->process.name = "process 7 on ops1";
+	write_run(FOLDER "one.json", run);
+	pass(&bob, 1000);
+	assert_true(run_needs_person(first(&bob)));
+	assert_false(runner_order(bob.rn, "one", &unknown, &err));
+	assert_true(run_needs_person(first(&bob)));
+	assert_true(runner_resume(bob.rn, "one", NULL));
+	assert_false(run_needs_person(first(&bob)));
+}
+
+static void a_run_works_while_it_is_handed_over_but_not_forever(void **state)
+{
+	struct run *run = new_run("one", 0);
+
+	start(&ann, "one", 0);
+	runner_free(&ann.rn);
+	run->process.name = "process 7 on ops1";
+	run->process.handed_over_at = fixture_now(fp->fx);
+	write_run(FOLDER "one.json", run);
+	pass(&bob, 10000);
+	assert_true(run_entry_is_working(first(&bob)));
+	assert_false(run_needs_person(first(&bob)));
+	pass(&bob, 10000);
+	assert_true(run_needs_person(first(&bob)));
+}
+
 static void the_sender_takes_over_if_the_holder_exits(void **state)
 {
 	start(&ann, "one", 0);
@@ -954,6 +990,8 @@ UNIT_MAIN()
 		TEST(a_run_that_has_begun_since_the_check_keeps_its_partitions),
 		TEST(an_order_that_is_not_taken_in_time_is_withdrawn),
 		TEST(an_order_that_the_holder_is_reading_is_not_called_withdrawn),
+		TEST(a_refused_order_does_not_hide_that_the_driver_has_died),
+		TEST(a_run_works_while_it_is_handed_over_but_not_forever),
 		TEST(the_sender_takes_over_if_the_holder_exits),
 		TEST(a_throttle_for_an_undriven_run_starts_no_partition_but_a_resume_does),
 		TEST(an_order_is_pending_while_a_resumed_run_waits_for_facts),

@@ -127,6 +127,7 @@ static void a_controller_without_the_api_does_not_prove_that_nothing_moves(void 
 
 	assert_true(batch_job_init(&job, &opt, &cl, NULL));
 	job.world.moves = moves_new();
+	job.world.facts.runs = &(struct run_list){ 0 };
 	reassign_list(&re);
 	assert_true(job.is_undecided);
 	moves_free(&job.world.moves);

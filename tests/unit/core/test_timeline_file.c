@@ -144,7 +144,7 @@ static void a_damaged_line_costs_only_its_event(void **unused)
 		ERR_NONE);
 	assert_int_equal(rd.n_damaged, 2);
 	assert_string_equal(lines_of(&tl, 0), "broker-up 2\n");
-	assert_int_equal(read_text(&tl, &other, "kafops-events\t4\n"), ERR_UNSUPPORTED);
+	assert_int_equal(read_text(&tl, &other, "kafops-events\t5\n"), ERR_UNSUPPORTED);
 	assert_int_equal(read_text(&tl, &other, "{}\n"), ERR_FORMAT);
 }
 

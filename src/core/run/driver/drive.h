@@ -253,10 +253,13 @@ struct driver {
 	struct measured_copy *copies;
 	size_t n_copies, cap_copies;
 	bool is_at_fill_limit, accepts_fill, accepts_excess, accepts_lost_targets;
-	bool may_start;     /* the run is active, and the gates of the cluster are open */
-	const char *deed;   /* what the command in flight requests, for the transcript */
-	unsigned n_orders;  /* that change rates */
-	unsigned n_repairs; /* of throttles that were exceeded */
+	bool lacks_room; /* a log dir of `full_broker` holds a partition back */
+	int32_t full_broker;
+	mono_ms unthrottled_since; /* of status.lacks_throttle; {0}: it is false */
+	bool may_start;            /* the run is active, and the gates of the cluster are open */
+	const char *deed;          /* what the command in flight requests, for the transcript */
+	unsigned n_orders;         /* that change rates */
+	unsigned n_repairs;        /* of throttles that were exceeded */
 	size_t n_restoring, n_unrestorable; /* settings, in this step */
 };
 
@@ -268,6 +271,8 @@ void drive_enter(struct driver *dr, const struct run_facts *fa);
 const char *drive_cause(struct driver *dr, const char *why);
 /* The first blocker of a step counts. */
 void drive_block(struct driver *dr, const char *text);
+/* limits.c. Sets run->limit, at the end of a step. */
+void limits_record(struct driver *dr);
 struct task *drive_add_task(struct driver *dr, struct run_part *part);
 void drive_set_state(struct driver *dr, struct run_part *part, enum part_state state);
 void drive_end(struct driver *dr, struct run_part *part, enum part_state state, const char *why);

@@ -366,6 +366,7 @@ static void report(struct driver *dr, bool is_sending)
 	if (dr->run->is_closed)
 		dr->status.blocker = NULL;
 	note_blocker(dr);
+	limits_record(dr);
 	if (dr->run->mode == RUN_PAUSED && !drive_is_closing(dr))
 		drive_block(dr, "The run is paused. It doesn't finish until you resume it.");
 	dr->status.wait_reason = dr->may_start ? dr->wait_reason : NULL;

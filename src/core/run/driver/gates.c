@@ -277,12 +277,18 @@ const char *gates_of_dir(
 
 	if (br && br->disks_asked.ms <= memo->arrived_at.ms)
 		more = disk_bytes_plus(more, memo->arrived);
+	bool is_over_limit = vo.limit >= 0 && vo.used > vo.limit && !dr->accepts_fill;
+
+	if (is_full(vo, more) || is_over_limit) {
+		dr->lacks_room = true;
+		dr->full_broker = broker;
+	}
 	if (is_full(vo, more))
 		return drive_text(dr,
 			"The next copy would fill %s of broker %d to %d %% or more. Free space "
 			"there, or cancel the run.",
 			dir->path, broker, PLAN_FULL_PERCENT);
-	if (vo.limit >= 0 && vo.used > vo.limit && !dr->accepts_fill) {
+	if (is_over_limit) {
 		dr->is_at_fill_limit = true;
 		return drive_text(dr,
 			"%s of broker %d is more than %d %% full. Free space there, or resume "

@@ -222,6 +222,7 @@ static bool obey(struct driver *dr, const struct run_order *order, struct err *e
 		return err_set(err, ERR_REFUSED, "Run %s is being cancelled.", dr->run->id);
 	if (order->verb == ORDER_CONTINUE)
 		return go_on(dr, err);
+	dr->run->limit = LIMIT_NONE; /* the operator halts the run now, and no full disk */
 	dr->n_orders += order->verb == ORDER_PAUSE;
 	if (order->verb == ORDER_PAUSE)
 		set_mode(dr, RUN_PAUSED, "Paused.");

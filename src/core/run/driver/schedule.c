@@ -449,7 +449,7 @@ void schedule_tasks(struct driver *dr)
 		run_throttle_now(dr->run) && dr->backlog.n_small > 0 && !wants_small;
 
 	if (!is_between_batches) {
-		dr->is_at_fill_limit = dr->status.is_measuring = false;
+		dr->is_at_fill_limit = dr->lacks_room = dr->status.is_measuring = false;
 		dr->wait_reason = NULL;
 		strbuf_clear(&dr->gate);
 	}

@@ -111,6 +111,9 @@ static const struct run_field note_fields[] = {
 	{ 0 },
 };
 
+static const char *const limit_words[RUN_LIMITS] = { "none", "fill-limit", "full-disk",
+	"throttle-broken", "throttle-refused", "throttle-remains", "topics-unconfirmed" };
+
 const struct run_field run_fields[] = {
 	{ "id", FIELD_TEXT, MUST(run, id) },
 	{ "ended_at", FIELD_TIME, MUST(run, ended_at) }, /* early: app/runs peeks at it */
@@ -125,6 +128,7 @@ const struct run_field run_fields[] = {
 	{ "driver", FIELD_TEXT, MAY(run, process.name) },
 	{ "driver_failure", FIELD_TEXT, MAY(run, process.failure) },
 	{ "handed_over_at", FIELD_TIME, MAY(run, process.handed_over_at) },
+	{ "limit", FIELD_ENUM, MAY(run, limit), .max = RUN_LIMITS - 1, .words = limit_words },
 	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
 	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
 	{ "throttle_broken", FIELD_BOOL, MAY(run, is_throttle_broken) },
@@ -274,7 +278,9 @@ static bool is_set(const struct run_field *field, const void *at)
 			0;
 	if (field->type == FIELD_DIRS)
 		return ((const struct plan_entry *)at)->dirs != NULL;
-	return field->type == FIELD_I32 ? *(const int32_t *)at != 0 : *(const int64_t *)at != 0;
+	if (field->type == FIELD_I32 || field->type == FIELD_ENUM)
+		return *(const int32_t *)at != 0;
+	return *(const int64_t *)at != 0;
 }
 
 static void put_fields(struct strbuf *out, const struct run_field *fields, const char *record);
