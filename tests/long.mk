@@ -75,7 +75,7 @@ fuzz:
 	$(LONG_SUITE) fuzz 'FUZZ_TARGETS FUZZ_RUNS' bash $(srcdir)/tests/fuzz/fuzz.sh
 
 bench: all tests/bench/goalbench tests/bench/mdserve tests/bench/zkread tests/bench/zkseed
-	$(LONG_SUITE) bench 'BENCH AGAINST AGAINST_PROGRAM ROUNDS' bash $(srcdir)/tests/bench/bench.sh
+	$(LONG_SUITE) bench 'BENCH AGAINST AGAINST_PROGRAM ROUNDS SAVES_ROWS' bash $(srcdir)/tests/bench/bench.sh
 
 .PHONY: update-speed
 update-speed:

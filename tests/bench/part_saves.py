@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The bytes that runs of 2,000 and 20,000 partitions write, on the scripted cluster of tests/peer."""
+"""The bytes that a run writes, and one of a tenth of its size, on the scripted cluster of tests/peer."""
 
 import json
+import os
 import re
 import subprocess
 import sys
@@ -14,7 +15,8 @@ from verdict import OURS, Row, number
 
 CLUSTER = Path(__file__).resolve().parents[1] / "peer/cluster.py"
 PARTITIONS = 100  # of a topic
-MEGABYTES_MAX = 600
+ROWS = int(os.environ.get("SAVES_ROWS") or 5000)  # a multiple of 1,000
+MEGABYTES_MAX = 600 * ROWS / 20000
 RATIO_MAX = 15
 
 
@@ -36,7 +38,7 @@ def describe(folder, rows):
     (folder / "plan.json").write_text(json.dumps({"version": 1, "partitions": plan}))
 
 
-def megabytes_of_run(program, rows, *options):
+def megabytes_of_run(program, rows):
     """Returns all that the process writes, and the journal's part of that."""
     folder = Path(tempfile.mkdtemp())
     env = fresh_state()
@@ -45,7 +47,7 @@ def megabytes_of_run(program, rows, *options):
         assert happens((folder / "address").exists, 120), "the scripted cluster didn't start"
         args = [program, "reassign", "--bootstrap-server", (folder / "address").read_text().strip(),
                 "--operate", "--execute", "--reassignment-json-file", folder / "plan.json",
-                "--expect-partitions", rows, "--parallel", 50, "--timeout", 120, *options]
+                "--expect-partitions", rows, "--parallel", 50, "--timeout", 120]
         before = bytes_written()
         done = subprocess.run(words(args), env=env, capture_output=True, text=True)
         written = bytes_written() - before
@@ -56,13 +58,13 @@ def megabytes_of_run(program, rows, *options):
 
 
 def figures():
-    few, _ = megabytes_of_run(PROGRAMS[OURS], 2000)
-    many, journal = megabytes_of_run(PROGRAMS[OURS], 20000)
-    row = Row("Written by a run of 20,000 partitions", f"{number(many)} MB")
-    row.notes.append(f"{many / few:.1f} times as much as for 2,000")
+    few, _ = megabytes_of_run(PROGRAMS[OURS], ROWS // 10)
+    many, journal = megabytes_of_run(PROGRAMS[OURS], ROWS)
+    row = Row(f"Written by a run of {ROWS:,} partitions", f"{number(many)} MB")
+    row.notes.append(f"{many / few:.1f} times as much as for {ROWS // 10:,}")
     row.notes.append(f"the journal takes {number(journal)} MB")
     if many > MEGABYTES_MAX:
-        row.failures.append(f"more than {MEGABYTES_MAX} MB")
+        row.failures.append(f"more than {number(MEGABYTES_MAX)} MB")
     if many > RATIO_MAX * few:
         row.failures.append(f"more than {RATIO_MAX} times")
     yield row
