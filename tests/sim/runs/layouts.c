@@ -198,6 +198,15 @@ void many_dirs(struct world *w)
 		layout_add(w, ORDERS, "1,2", "1/2,2", 60);
 }
 
+void dirs_of_four_brokers(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	add_run(w, 2, 0);
+	EACH_BROKER (w, id)
+		layout_add(w, ORDERS, arena_printf(w->ar, "%d", id),
+			arena_printf(w->ar, "%d/2", id), 70);
+}
+
 /* Another tool's move between log dirs comes first in the broker's queue. */
 void behind_other_move(struct world *w)
 {

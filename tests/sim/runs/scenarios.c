@@ -295,6 +295,30 @@ static void stops_until_continued(struct world *w)
 			w->processes->n_stops, n_before);
 }
 
+/* The last report of sizes may take 2 s, and restoring the rates as long. */
+static void ends_after_last_copy(struct world *w)
+{
+	const struct process *pr = w->processes;
+	int64_t idle = pr->saved->ended_at.ms - world_wall(w).ms + w->now - pr->last_copy_at;
+
+	if (idle > 5 * SECOND)
+		fail(w, "speed: the run has ended %jd ms after its last copy", (intmax_t)idle);
+}
+
+static void raises_tenfold(struct world *w, const struct action *ac)
+{
+	process_order(w->processes, (struct run_order){ .verb = ORDER_THROTTLE, .rate = 10 * MB });
+	w->processes->settings.plan.throttle = 10 * MB;
+}
+
+static void reports_raised_peak(struct world *w)
+{
+	int64_t peak = run_rate_peak(w->processes->saved->rates);
+
+	if (peak < 8 * MB || peak > 11 * MB)
+		fail(w, "result: the peak is %jd per second", (intmax_t)peak);
+}
+
 static void reports_measured_rate(struct world *w)
 {
 	const struct run_rate *rate = w->processes->saved->rates;
@@ -391,6 +415,10 @@ const struct scenario scenarios[] = {
 		.moments = BIT(AT_COPYING) },
 	{ "the run measures what a broker copies", one_by_one, .check = reports_measured_rate,
 		.moments = ONCE },
+	{ "the peak shows a throttle that rose shortly before the end", large_copy, raises_tenfold,
+		.check = reports_raised_peak, .moments = BIT(AT_COPYING), .more_rounds = 3 },
+	{ "a run between log dirs ends soon after its last copy", dirs_of_four_brokers,
+		.check = ends_after_last_copy, .moments = ONCE, .more_rounds = 5 },
 	{ "a throttle that doesn't hold stops the run", many_waves, ignores_rates,
 		.check = stops_until_continued, .moments = ONCE },
 	{ "a copy stops before its disk is full", large_copy, disk_fills, .moments = UNTIL_COPIED },

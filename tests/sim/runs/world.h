@@ -275,6 +275,7 @@ layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_o
 layout_fn two_accounts, two_accounts_with_one_rate, nested_accounts, random_accounts;
 layout_fn mixed_drain, small_copies, small_copies_of_two_runs, small_and_busy;
 layout_fn growing_copies, small_behind_gate, small_and_one_large, runs_in_a_row;
+layout_fn dirs_of_four_brokers;
 layout_fn one_by_one, many_waves, two_targets, timed_copies, polite_copies, polite_copy;
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);

@@ -12,7 +12,7 @@ enum {
 	EPOCH_MS = 1000,  /* for the reassignment's last leader epoch to reach the brokers */
 	STALL_MS = 15000, /* a throttled copy grows at least every 11 s */
 	DOUBLINGS_MAX = 5,
-	SOON_SECONDS = 10,   /* between regular reports of sizes */
+	SOON_SECONDS = 21,   /* the time between regular reports of sizes, and Kafka's burst */
 	DIR_SPEED = 10 << 20 /* assumed without a throttle */
 };
 
@@ -293,7 +293,9 @@ bool dirs_cancel(struct driver *dr, struct task *task)
 
 bool dirs_end_soon(struct driver *dr)
 {
-	int64_t speed = dirs_speed(&dr->run->settings), left = 0;
+	int64_t speed = dirs_speed(&dr->run->settings);
+	/* Each broker has its own rate. */
+	int64_t *left = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*left));
 	bool is_growing = false;
 
 	for (size_t i = 0; i < dr->n_tasks; i++)
@@ -304,8 +306,11 @@ bool dirs_end_soon(struct driver *dr)
 
 			if (!re.logs.current || !re.logs.future)
 				continue;
-			left += MAX(re.logs.current->size_bytes - re.logs.future->size_bytes, 0);
-			if (left / SOON_SECONDS > speed)
+			size_t at = cluster_broker_place(dr->cl, re.id);
+
+			left[at] = disk_bytes_plus(left[at],
+				MAX(re.logs.current->size_bytes - re.logs.future->size_bytes, 0));
+			if (left[at] / SOON_SECONDS > speed)
 				return false;
 			is_growing |= !drive_is_past(
 				dr, drive_broker(dr, re.id)->dir_progress_at, STALL_MS);

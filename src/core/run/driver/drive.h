@@ -99,7 +99,8 @@ struct gauge {
 	double lead;                      /* listed bytes ahead of the throttle, at `from` */
 	int64_t excess_bytes, window_bytes; /* copied since there is an excess, and for the peak */
 	dur_ms excess_ms, window_ms;
-	dur_ms trial_ms; /* that the throttle must still hold, after it was exceeded */
+	bool is_window_raised; /* it began when the throttle rose */
+	dur_ms trial_ms;       /* that the throttle must still hold, after it was exceeded */
 };
 
 /* The copies that remain in a lane, in bytes. Small ones count until they are scheduled. */

@@ -6,6 +6,7 @@
  * partition at a time. If the broker exceeds it again, the run waits for the operator.
  */
 #include "core/configs/owners.h"
+#include "core/rates/rates.h"
 #include "drive.h"
 
 enum {
@@ -179,16 +180,32 @@ static void judge(struct driver *dr, struct run_rate *rate, struct gauge *ga, in
 	}
 }
 
-static void record(struct driver *dr, struct run_rate *rate, struct gauge *ga, int64_t bytes)
+/* The next report also covers time under the old throttle, which the new window leaves out. */
+static void begin_raised_window(struct gauge *ga, int64_t old_throttle)
+{
+	ga->window_bytes = -rate_whole((double)old_throttle * (double)ga->busy_ms / 1000);
+	ga->window_ms = -ga->busy_ms;
+	ga->is_window_raised = true;
+}
+
+static void record(
+	struct driver *dr, struct run_rate *rate, struct gauge *ga, int64_t bytes, bool has_more)
 {
 	rate->copied = disk_bytes_plus(rate->copied, bytes);
 	rate->copy_ms = disk_bytes_plus(rate->copy_ms, ga->busy_ms);
-	ga->window_bytes = disk_bytes_plus(ga->window_bytes, bytes);
+	if (ga->window_bytes < 0)
+		ga->window_bytes += bytes;
+	else
+		ga->window_bytes = disk_bytes_plus(ga->window_bytes, bytes);
 	ga->window_ms += ga->busy_ms;
+	/* The copies may end before a higher throttle has had a whole window. */
+	if (ga->is_window_raised && !has_more)
+		raise_peak(rate, ga->window_bytes, dur_longer(ga->window_ms, QUOTA_WINDOW_MS));
 	if (ga->window_ms < WINDOW_MS)
 		return;
 	raise_peak(rate, ga->window_bytes, ga->window_ms);
 	ga->window_bytes = ga->window_ms = 0;
+	ga->is_window_raised = false;
 	dr->run->gen++;
 }
 
@@ -201,6 +218,14 @@ static void charge_leader(struct driver *dr, const struct measured_copy *copy, i
 	out->reported = disk_bytes_plus(out->reported, bytes);
 }
 
+/* The end of a move between log dirs is known only from a report. */
+static bool shows_end(const struct broker *br, const struct measured_copy *copy)
+{
+	if (!copy->ended_at.ms)
+		return false;
+	return copy->setting == THROTTLE_DIR_RATE || br->disks_asked.ms >= copy->ended_at.ms;
+}
+
 static void take_report(struct driver *dr, struct run_rate *rate, const struct broker *br)
 {
 	struct gauge *ga = gauge_of(dr, br->id, rate->setting);
@@ -208,6 +233,7 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 	dur_ms time = mono_since(br->disks_asked, ga->from) + br->disks->round_trip;
 	dur_ms by_wall = br->disks_seen.ms - ga->from_wall.ms;
 	bool is_whole = true, is_judged = ga->from.ms >= ga->judge_from.ms;
+	bool has_more = false;
 	int64_t bytes = 0, listed = 0;
 
 	for (struct measured_copy *copy = dr->copies; copy && copy < dr->copies + dr->n_copies;
@@ -226,10 +252,11 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 		}
 		/* A log that an offline dir hides hasn't grown when a restart shows it again. */
 		copy->size = size < 0 && copy->size == 0 ? 0 : size;
-		copy->is_final = copy->ended_at.ms && br->disks_asked.ms >= copy->ended_at.ms;
+		copy->is_final = shows_end(br, copy);
+		has_more |= !copy->is_final;
 	}
 	if (is_whole && !ga->was_paused)
-		record(dr, rate, ga, bytes);
+		record(dr, rate, ga, bytes, has_more);
 	ga->was_paused = false;
 	if (is_judged)
 		judge(dr, rate, ga, bytes, listed, time > by_wall ? time : by_wall);
@@ -283,6 +310,8 @@ void measure_step(struct driver *dr)
 		if (rate->throttle != throttle) {
 			if (rate->throttle)
 				ga->judge_from.ms = dr->now.ms + SETTLE_MS;
+			if (rate->throttle && throttle > rate->throttle)
+				begin_raised_window(ga, rate->throttle);
 			ga->lead = ga->excess = ga->excess_over_floor = 0;
 			rate->throttle = throttle;
 		}
