@@ -136,6 +136,7 @@ libcore_a_SOURCES = \
 	include/core/settings/servers.h \
 	include/core/settings/zkconnect.h \
 	include/core/strays/strays.h \
+	include/core/throttles/bottleneck.h \
 	include/core/throttles/held_replicas.h \
 	include/core/throttles/lag_limit.h \
 	include/core/throttles/rate_mark.h \

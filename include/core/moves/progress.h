@@ -8,6 +8,7 @@
 
 #include "core/moves/moves.h"
 #include "core/run/run_list.h"
+#include "core/throttles/bottleneck.h"
 
 struct progress {
 	/* A run's `done` never falls. Runs and other moves have no common start, so together they
@@ -21,6 +22,7 @@ struct progress {
 	/* The lowest leader throttle that holds a copy below its run's throttle. Runs set none. */
 	int64_t leader_rate; /* 0: none */
 	int32_t leader;
+	struct bottleneck bottleneck; /* of what is left */
 	bool has_all_sizes;
 	bool has_all_times; /* if not, only sum.eta.earliest holds */
 	bool has_work;      /* a partition is moving or waiting, perhaps an empty one */

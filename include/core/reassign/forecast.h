@@ -5,6 +5,7 @@
 
 #include "core/reassign/plan_check.h"
 #include "core/reassign/plan_layout.h"
+#include "core/throttles/bottleneck.h"
 
 /* Every int64_t is -1 if it is unknown. */
 
@@ -53,6 +54,7 @@ struct forecast {
 	const char *timetable; /* that varies it; NULL: none */
 	int64_t proposed_throttle;
 	int64_t seconds_min, seconds_max;
+	struct bottleneck bottleneck;
 	bool is_blocked;     /* a move waits for a replica or a leader, so the times are unknown */
 	bool never;          /* a copy can't catch up with the producers */
 	int64_t lowest_rate; /* with `never`: the rate with which every copy would catch up */

@@ -35,6 +35,8 @@ struct plan_lines plan_finding_lines(
 	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar);
 /* "4h45m to 5h30m", or why the time is unknown. */
 const char *forecast_time_text(const struct forecast *fc, struct arena *ar);
+/* "broker 4, which has 168 MiB to send", or NULL. */
+const char *bottleneck_text(const struct bottleneck *slowest, struct arena *ar);
 /* Bytes, time, bars of the traffic, and a table of the brokers that change, in 78 columns. */
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
 /* The same in two parts, for the console. The first leaves out what the page Start has in its

@@ -17,6 +17,12 @@ enum { RECENT_MS = 60000, RECENT_LEAST = 10 };
 /* Several targets usually leave this much of their leader's throttle unused. Seen: 0 to 25 %. */
 enum { SHARED_UNUSED_PERCENT = 10 };
 
+static const enum bottleneck_kind lane_kinds[LANE_KINDS] = {
+	[COPY_BETWEEN_BROKERS] = BOTTLENECK_TARGET,
+	[COPY_BETWEEN_DIRS] = BOTTLENECK_DIRS,
+	[LANE_SENT] = BOTTLENECK_SENDER,
+};
+
 /* The copies that share one throttle. */
 struct copy_lane {
 	int64_t left, running_left, largest, writes, floor;
@@ -77,6 +83,14 @@ static void add_state(struct tally *ta, const struct move *mv, bool is_saved)
 	ta->pr.has_work = true;
 	for (size_t i = 0; i < mv->n_copies; i++)
 		ta->has_unreachable |= broker_has_stopped_answering(ta->cl, mv->copies[i].source);
+}
+
+/* The run ends no earlier than this part of its work. */
+static void add_end(struct tally *ta, struct eta eta, struct bottleneck part)
+{
+	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
+	part.seconds = (double)(eta.likely.ms - ta->now.ms) / 1000;
+	bottleneck_consider(&ta->pr.bottleneck, part);
 }
 
 /* ---- runs ---- */
@@ -261,9 +275,12 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 		return;
 	double ms_each = 1000.0 / partitions_per_second(ta->cl);
 	uint32_t n_slots = run->settings.plan.parallel;
+	struct bottleneck limit = { .kind = BOTTLENECK_CONTROLLER, .amount = (int64_t)n_waiting };
 
-	if (n_slots > 0 && n_slots * ms_each < ONE_MOVE_LIKELY_MS)
+	if (n_slots > 0 && n_slots * ms_each < ONE_MOVE_LIKELY_MS) {
 		ms_each = (double)ONE_MOVE_LIKELY_MS / n_slots;
+		limit = (struct bottleneck){ .kind = BOTTLENECK_PARALLEL, .amount = n_slots };
+	}
 	if (oldest - newest >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
 		ms_each = (double)(oldest - newest) / (n_recent - 1);
 	dur_ms time = (dur_ms)(n_waiting * ms_each);
@@ -271,7 +288,7 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 		.likely = { ta->now.ms + time },
 		.latest = { ta->now.ms + time + time / 4 + QUOTA_WINDOW_MS } };
 
-	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
+	add_end(ta, eta, limit);
 }
 
 /* The run copies nothing, and has named what it waits for. */
@@ -303,10 +320,12 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 	}
 	if (serial > 0 && throttle > THROTTLE_FLOOR && run->settings.plan.parallel > 0 &&
 		run->settings.plan.dir_throttle == 0)
-		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
+		add_end(ta,
 			lane_eta(&(struct copy_lane){ serial / run->settings.plan.parallel,
 					 .run = follows_timetable(entry) ? run : NULL },
-				pace_at(throttle), ta->now));
+				pace_at(throttle), ta->now),
+			(struct bottleneck){ .kind = BOTTLENECK_PARALLEL,
+				.amount = run->settings.plan.parallel });
 	if (has_waiting && throttle > 0)
 		add_tiny_partitions(ta, run);
 	for (size_t i = 0; i < run->n_rates; i++)
@@ -432,6 +451,9 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 	const struct inflow *inflow =
 		kind == LANE_SENT ? NULL : inflow_find(ta->all, broker, kind == COPY_BETWEEN_DIRS);
 	int64_t rate = inflow ? inflow_rate(inflow) : -1;
+	struct bottleneck limit = {
+		.kind = lane_kinds[kind], .broker = broker, .amount = lane.left
+	};
 	struct eta eta;
 
 	if (kind != LANE_SENT) {
@@ -458,7 +480,7 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 			throttle_ahead(
 				&lane, inflow && inflow->n_copies ? inflow->throttle : INT64_MAX)),
 		lane.seen.ms ? moves_wall(ta->all, lane.seen) : ta->now);
-	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
+	add_end(ta, eta, limit);
 	ta->pr.has_all_times &= eta.likely.ms != 0;
 	ta->has_unreachable |= broker_has_stopped_answering(ta->cl, broker);
 }
@@ -485,6 +507,8 @@ static void add_lanes(struct tally *ta)
 		pr->sum.eta = (struct eta){ 0 };
 		pr->has_all_times = false;
 	}
+	if (!pr->has_all_times || pr->bottleneck.broker == BROKER_NONE)
+		pr->bottleneck = (struct bottleneck){ .kind = BOTTLENECK_NONE };
 }
 
 /* ---- by broker ---- */

@@ -333,8 +333,10 @@ const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 			UNITS_BYTES(fc->lowest_rate));
 	if (fc->is_blocked)
 		return "unknown: a move waits for a replica or a leader";
-	if (fc->bytes <= 0)
-		return fc->bytes == 0 ? "no copy to wait for" : "unknown";
+	if (fc->bytes < 0)
+		return "unknown";
+	if (fc->bytes == 0 && fc->seconds_min <= 0)
+		return "no copy to wait for";
 	if (fc->seconds_min < 0)
 		return fc->throttle > 0 ? "unknown" : no_throttle;
 	units_dur(least, fc->seconds_min * 1000);
@@ -342,6 +344,29 @@ const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 		return arena_printf(ar, "at least %s; the rate of some copies is unknown", least);
 	return arena_printf(ar, "%s to %s%s", least, UNITS_DUR(fc->seconds_max * 1000),
 		fc->knows_writes ? "" : ", longer if producers write (not measured)");
+}
+
+const char *bottleneck_text(const struct bottleneck *slowest, struct arena *ar)
+{
+	switch (slowest->kind) {
+	case BOTTLENECK_TARGET:
+		return arena_printf(ar, "broker %d, which has %s to receive", slowest->broker,
+			UNITS_BYTES(slowest->amount));
+	case BOTTLENECK_SENDER:
+		return arena_printf(ar, "broker %d, which has %s to send", slowest->broker,
+			UNITS_BYTES(slowest->amount));
+	case BOTTLENECK_DIRS:
+		return arena_printf(ar, "broker %d, which has %s to copy between its log dirs",
+			slowest->broker, UNITS_BYTES(slowest->amount));
+	case BOTTLENECK_PARALLEL:
+		return arena_printf(ar, "--parallel, which allows %s at once",
+			str_counted(ar, (size_t)slowest->amount, "partition"));
+	case BOTTLENECK_CONTROLLER:
+		return arena_printf(ar, "the controller, which has %s to move",
+			str_counted(ar, (size_t)slowest->amount, "partition"));
+	default:
+		return NULL;
+	}
 }
 
 /* Of any broker. */
@@ -388,6 +413,9 @@ static void add_totals(struct writer *wr, const struct forecast *fc, bool shows_
 		add_wrapped(wr, fc->never ? warning : plain, "Time", forecast_time_text(fc, ar));
 	if (fc->even)
 		add_wrapped(wr, plain, "Result", fc->even);
+	/* A run that may end within Kafka's burst has no limit worth naming. */
+	if (fc->seconds_min > 0 && fc->bottleneck.kind != BOTTLENECK_NONE)
+		add_wrapped(wr, plain, "Limit", bottleneck_text(&fc->bottleneck, ar));
 	add_traffic(wr, fc);
 	if (fc->limit.setting)
 		add_wrapped(wr, warning, "",

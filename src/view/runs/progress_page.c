@@ -8,6 +8,7 @@
 #include "core/health/report.h"
 #include "core/run/run_counts.h"
 #include "view/list/advice.h"
+#include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 #include "view/polled/eligible_text.h"
 #include "view/runs/run_report.h"
@@ -15,6 +16,7 @@
 
 enum { ERRORS_SHOWN = 3, LOG_ROWS_MIN = 3, BAR_MIN = 10, BAR_MAX = 100, END_COLUMNS = 24 };
 enum { MOVE_ROWS_MIN = 4 };
+enum { LIMIT_SECONDS = 11 }; /* a run that ends sooner has no limit worth naming */
 
 /* NULL while the run needs nothing. */
 static const char *next_text(
@@ -209,6 +211,13 @@ static int room_of(const struct view *view)
 	return view->height - (int)(view->n_head + view->page.n_rows) - 2 - LOG_ROWS_MIN;
 }
 
+static void put_limit(struct page *pg, const struct bottleneck *slowest)
+{
+	if (slowest->kind == BOTTLENECK_NONE || slowest->seconds < LIMIT_SECONDS)
+		return;
+	page_printf(pg, "", CELL_DIM, "The limit is %s.", bottleneck_text(slowest, pg->text));
+}
+
 /* Returns the brokers that have no room above the log. */
 static struct run_lanes put_open(struct view *view, const struct run_entry *entry)
 {
@@ -232,6 +241,7 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 			wait_reason = status->wait_reason;
 	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
 	page_text(pg, "", wait_reason, CELL_DIM);
+	put_limit(pg, &pr.bottleneck);
 	run_put_moves(view, own, room_of(view));
 	return lanes;
 }

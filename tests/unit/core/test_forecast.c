@@ -43,7 +43,8 @@ CLAIM(the_text_shows_each_affected_broker)
 		"1 partition changes, 191 MiB to copy; 0 errors, 0 warnings");
 	assert_string_equal(forecast_text(),
 		"Copy     191 MiB to 1 broker and between log dirs, at most 1 MB/s\n"
-		"Time     1m29s to 4m11s, longer if producers write (not measured)\n\n"
+		"Time     1m29s to 4m11s, longer if producers write (not measured)\n"
+		"Limit    broker 1, which has 95 MiB to send\n\n"
 		"BROKER    REPLICAS     LEADERS       BYTES   LED BYTES\n"
 		"     1         1>0         1>0       95M>0       95M>0\n"
 		"     2           2           1        191M         95M\n"
@@ -169,6 +170,36 @@ CLAIM(many_small_partitions_take_time_by_their_number)
 	facts.settings.throttle = MB / 5;
 	set("t", 0, "4");
 	assert_int_equal(forecast().seconds_max, 624);
+}
+
+CLAIM(the_forecast_names_what_limits_the_run)
+{
+	set("t", 0, "1,2/d2");
+	assert_contains(forecast_text(), "broker 2, which has 95 MiB to copy between its log dirs");
+	set("t", 0, "3,4");
+	assert_contains(forecast_text(), "Limit    broker 1, which has 191 MiB to send");
+	set("t", 0, "1,4");
+	set("t", 1, "2,4");
+	assert_contains(forecast_text(), "Limit    broker 4, which has 191 MiB to receive");
+	set("t", 0, "1,3");
+	facts.settings.parallel = 1;
+	assert_contains(forecast_text(), "Limit    --parallel, which allows 1 partition at once");
+	facts.settings = (struct plan_settings){ .throttle = 100 * MB };
+	assert_null(strstr(forecast_text(), "Limit"));
+}
+
+CLAIM(empty_partitions_wait_for_the_controller)
+{
+	for (int i = 0; i < 132; i++)
+		fixture_plan_topic(fp, arena_printf(ar, "empty%d", i), "1", 0);
+	apply();
+	set("empty0", 0, "4");
+	assert_contains(forecast_text(), "no copy to wait for");
+	for (int i = 0; i < 132; i++)
+		set(arena_printf(ar, "empty%d", i), 0, "4");
+	facts.settings.throttle = 50 * MB;
+	assert_contains(forecast_text(), "Time     8s to 37s");
+	assert_contains(forecast_text(), "the controller, which has 132 partitions to move");
 }
 
 CLAIM(tiered_partitions_take_turns_for_each_leader_and_target)
@@ -410,6 +441,8 @@ UNIT_MAIN()
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),
+		WORLD_TEST(the_forecast_names_what_limits_the_run),
+		WORLD_TEST(empty_partitions_wait_for_the_controller),
 		WORLD_TEST(tiered_partitions_take_turns_for_each_leader_and_target),
 		WORLD_TEST(with_few_slots_the_times_of_large_partitions_add_up),
 		WORLD_TEST(with_few_slots_each_small_partition_takes_a_second),

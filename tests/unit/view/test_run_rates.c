@@ -34,6 +34,17 @@ static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **stat
 	assert_shows(&progress_page, "] paused");
 }
 
+static void the_page_names_what_limits_the_run(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	sizes(1000, 100);
+	sizes(1000, 200);
+	assert_shows(&progress_page, "The limit is broker 1, which has 1.7 GiB to send.");
+	run->mode = RUN_PAUSED;
+	assert_lacks(&progress_page, "The limit is");
+}
+
 static void a_broker_between_two_copies_keeps_its_rate(void **state)
 {
 	start_run();
@@ -184,6 +195,7 @@ static void brokers_without_room_follow_the_log(void **state)
 static const struct CMUnitTest tests[] = {
 	TEST(a_paused_run_states_what_its_copies_still_receive),
 	TEST(a_broker_has_its_rate_against_its_throttle_and_over_time),
+	TEST(the_page_names_what_limits_the_run),
 	TEST(a_broker_between_two_copies_keeps_its_rate),
 	TEST(a_move_that_is_seen_before_its_throttle_keeps_the_brokers_rate),
 	TEST(a_slow_copy_fills_one_sign_of_its_bar),

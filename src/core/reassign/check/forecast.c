@@ -304,12 +304,32 @@ struct timing {
 	bool never;
 	struct forecast_limit limit; /* with `never`: the worst; else the lowest that is set */
 	int64_t lowest_rate, rate_at_once;
+	struct bottleneck bottleneck;
 };
 
 /* A run sends a broker only as many partitions as its rate allows, but at least one. */
 static double real_rate(int lane, int64_t rate)
 {
 	return lane == LANE_DIRS ? (double)rate : larger((double)rate, THROTTLE_FLOOR);
+}
+
+static void consider_lane(
+	struct timing *tm, const struct lane *lane, int type, struct forecast_limit limit)
+{
+	static const enum bottleneck_kind kinds[LANES] = {
+		[LANE_IN] = BOTTLENECK_TARGET,
+		[LANE_OUT] = BOTTLENECK_SENDER,
+		[LANE_LISTED_IN] = BOTTLENECK_TARGET,
+		[LANE_LISTED_OUT] = BOTTLENECK_SENDER,
+		[LANE_DIRS] = BOTTLENECK_DIRS,
+	};
+
+	if (limit.rate > 0)
+		bottleneck_consider(&tm->bottleneck,
+			(struct bottleneck){ .kind = kinds[type],
+				.broker = limit.broker,
+				.amount = lane->bytes,
+				.seconds = (double)lane->bytes / real_rate(type, limit.rate) });
 }
 
 static void time_lane(
@@ -326,6 +346,7 @@ static void time_lane(
 	if (type <= LANE_OUT)
 		tm->rate_at_once =
 			whole(larger((double)tm->rate_at_once, lane->charged + lane->writes));
+	consider_lane(tm, lane, type, limit);
 	if (limit.rate < 0) {
 		if (type == LANE_DIRS ||
 			(type == LANE_IN && traffic->has_unlisted &&
@@ -498,6 +519,7 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 
 	fc->never = tm->never;
 	fc->limit = tm->limit;
+	fc->bottleneck = tm->bottleneck;
 	fc->lowest_rate = tm->lowest_rate;
 	fc->rate_at_once = fc->knows_writes ? tm->rate_at_once : -1;
 	fc->seconds_min = fc->seconds_max =
@@ -518,6 +540,10 @@ static void allow_for_partitions(struct forecast *fc, const struct cluster *cl, 
 
 	if (fc->throttle <= 0 || fc->seconds_max < 0 || n == 0)
 		return;
+	bottleneck_consider(&fc->bottleneck,
+		(struct bottleneck){ .kind = BOTTLENECK_CONTROLLER,
+			.amount = n,
+			.seconds = (double)n / partitions_per_second(cl) });
 	if (fc->throttle - fc->throttle / 10 < (int64_t)WRITES_SHARE * THROTTLE_FLOOR)
 		fc->seconds_max += n / partitions_per_second(cl);
 	if (n > RUN_PARALLEL)
@@ -554,6 +580,10 @@ static void allow_for_slots(struct work *wk)
 	double least = (copies + moves) * SLOTS_LEAST_PERCENT / 100;
 	double most = with_slack(copies + moves);
 
+	bottleneck_consider(&fc->bottleneck,
+		(struct bottleneck){ .kind = BOTTLENECK_PARALLEL,
+			.amount = wk->ck->fa->settings.parallel,
+			.seconds = copies + moves });
 	fc->seconds_min = whole(larger(least, (double)fc->seconds_min));
 	fc->seconds_max = whole(larger(most, (double)fc->seconds_max + moves));
 }
