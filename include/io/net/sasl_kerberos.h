@@ -17,6 +17,8 @@ struct err;
 
 /* *cred is a gss_cred_id_t. ERR_REFUSED with a sentence that names the setting; ERR_NET when no KDC answers. */
 bool sasl_kerberos_take(const struct client_login *how, void **cred, struct err *err) __attribute__((warn_unused_result));
+/* From now on, a copy of the operator's ticket stays in memory, for when a logout removes its cache. Call it before any thread starts. */
+void sasl_kerberos_keep_ticket(void);
 void sasl_kerberos_free(void **cred); /* NULL is fine */
 
 /* Always false: what Cyrus's plug-in says (sasl_errdetail) of a step that failed, as a sentence. `host` is the broker's. */

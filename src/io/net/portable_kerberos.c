@@ -100,6 +100,14 @@ OM_uint32 gss_acquire_cred_from(OM_uint32 *minor, gss_name_t name, OM_uint32 wan
 		mechs, time);
 }
 
+OM_uint32 gss_store_cred_into(OM_uint32 *minor, gss_cred_id_t cred, gss_cred_usage_t usage,
+	gss_OID mech, OM_uint32 overwrites, OM_uint32 becomes_default,
+	gss_const_key_value_set_t store, gss_OID_set *stored, gss_cred_usage_t *stored_usage)
+{
+	FORWARD(gss_store_cred_into, minor, cred, usage, mech, overwrites, becomes_default, store,
+		stored, stored_usage);
+}
+
 OM_uint32 gss_set_cred_option(
 	OM_uint32 *minor, gss_cred_id_t *cred, gss_OID option, gss_buffer_t value)
 {

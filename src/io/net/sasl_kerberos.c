@@ -5,6 +5,7 @@
 #include <gssapi/gssapi_ext.h>
 #include <gssapi/gssapi_krb5.h>
 #include <krb5/krb5.h>
+#include <pthread.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
@@ -112,15 +113,12 @@ static bool acquire(const struct client_login *how, gss_name_t name, void **cred
 	return major == GSS_S_COMPLETE || no_ticket(how, minor, err);
 }
 
-bool sasl_kerberos_take(const struct client_login *how, void **cred, struct err *err)
+static bool take(const struct client_login *how, void **cred, struct err *err)
 {
 	OM_uint32 ignored;
 	gss_name_t name;
 	bool is_ok;
 
-	*cred = NULL;
-	if (!kerberos_load(err))
-		return false;
 	if (how->use_keytab && how->keytab && !check_file(how->keytab, "keyTab", err))
 		return false;
 	if (!how->use_keytab && how->ticket_cache && !check_file(how->ticket_cache, "ticketCache", err))
@@ -130,6 +128,53 @@ bool sasl_kerberos_take(const struct client_login *how, void **cred, struct err 
 	is_ok = acquire(how, name, cred, err);
 	gss_release_name(&ignored, &name);
 	return is_ok;
+}
+
+/* ---- the copy of the operator's ticket ---- */
+
+static bool keeps_ticket;
+
+void sasl_kerberos_keep_ticket(void)
+{
+	keeps_ticket = true;
+}
+
+static void store_copy(gss_cred_id_t cred, const char *cache)
+{
+	gss_key_value_element_desc element = { "ccache", cache };
+	gss_key_value_set_desc store = { .count = 1, .elements = &element };
+	OM_uint32 ignored;
+
+	gss_store_cred_into(&ignored, cred, GSS_C_INITIATE, GSS_C_NO_OID, true, false, &store, NULL, NULL);
+}
+
+/* The cache comes first, because the operator may have renewed the ticket. Its failure says what to do. */
+static bool take_or_use_copy(const struct client_login *how, void **cred, struct err *err)
+{
+	static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+	struct client_login copy = *how;
+	char cache[CACHE_NAME_MAX];
+	struct err why = { 0 };
+
+	str_printf(cache, sizeof(cache), "MEMORY:kafops copy %s %s", how->principal ? how->principal : "", how->ticket_cache ? how->ticket_cache : "");
+	copy.ticket_cache = cache;
+	pthread_mutex_lock(&lock);
+	bool is_taken = take(how, cred, &why);
+
+	if (is_taken)
+		store_copy(*cred, cache);
+	else
+		is_taken = take(&copy, cred, NULL);
+	pthread_mutex_unlock(&lock);
+	return is_taken || err_copy(err, &why);
+}
+
+bool sasl_kerberos_take(const struct client_login *how, void **cred, struct err *err)
+{
+	*cred = NULL;
+	if (!kerberos_load(err))
+		return false;
+	return keeps_ticket && !how->use_keytab ? take_or_use_copy(how, cred, err) : take(how, cred, err);
 }
 
 void sasl_kerberos_free(void **cred)
