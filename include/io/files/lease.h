@@ -17,6 +17,16 @@ enum { LEASE_NOTICE_MAX = 3968 }; /* the file stays in one block, so a full disk
  * ERR_REFUSED: the lease is held, and the text is only the holder: "process 4711 on ops1".
  */
 struct lease *lease_take(const char *path, bool expires_here, struct err *err);
+/*
+ * Takes the lease from a live holder, who learns that at its next renewal. Of several processes
+ * with the same `token`, one succeeds. ERR_REFUSED: the lease has another holder by now.
+ */
+struct lease *lease_take_from(const char *path, long token, struct err *err);
+/* Of the last holder; 0: there is none, or it is an older kafops that expects no takeover. */
+long lease_token_at(const char *path);
+long lease_token(const struct lease *lease);
+/* Waits for no other process. False if the file can't be read. */
+bool lease_is_lost(const char *path, long token);
 /* Call it right before each act that the lease protects. False: the lease is lost. */
 bool lease_renew(const struct lease *lease, struct err *err);
 void lease_release(struct lease **pp);

@@ -2,13 +2,14 @@
 /*
  * The lock file begins with the line "PID TOKEN HOST", and its mtime is the last renewal. The
  * kernel's lock on byte 0 guards each change. The holder also keeps byte TOKEN locked, which shows
- * that it is alive: a process id can't, because of zombies, containers and reuse. A second line,
- * "TOKEN NOTICE", may follow.
+ * that it is alive: a process id can't, because of zombies, containers and reuse. From version 2
+ * on, the next line is the version. A last line, "TOKEN NOTICE", may follow.
  */
 #include "io/files/lease.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
@@ -22,6 +23,7 @@
 #include "io/files/teamfile.h"
 
 enum { LINE_BYTES = 128, HOST_BYTES = 65, GUARD_WAIT_MS = 200, LATE_MS = 2 * LEASE_RENEW_MS };
+enum { LEASE_VERSION = 2, TAKEOVER_BYTE = 1 };
 enum { OPEN_FLAGS = O_NOCTTY | O_NONBLOCK };
 
 #define HOLDER_FORMAT "process %ld on %s"
@@ -29,6 +31,7 @@ enum { OPEN_FLAGS = O_NOCTTY | O_NONBLOCK };
 struct lease_claim {
 	long pid, token; /* token 0: there is no claim */
 	char host[HOST_BYTES];
+	long version; /* 0: none, which is version 1 */
 };
 
 struct lease {
@@ -53,6 +56,7 @@ static struct lease_claim read_claim(int fd)
 	claim.token = strtol(rest, &rest, 10);
 	if (*rest != ' ' || !str_copyn(claim.host, HOST_BYTES, rest + 1, strcspn(rest + 1, "\n")))
 		claim.token = 0;
+	claim.version = strtol(rest + strcspn(rest, "\n"), NULL, 10);
 	return claim;
 }
 
@@ -134,19 +138,29 @@ static bool is_suspended(struct lease_claim claim)
 	return end_of_name && str_starts(end_of_name, ") T");
 }
 
+static bool is_replaced(int fd)
+{
+	struct stat st;
+
+	return fstat(fd, &st) == 0 && st.st_nlink == 0;
+}
+
 bool lease_holder(const char *path, char holder[LEASE_HOLDER_MAX])
 {
 	int fd = teamfile_open(path, O_RDONLY | OPEN_FLAGS);
 	struct err who = { 0 };
-	bool is_stalled = false;
+	bool is_stalled = false, is_outdated = false;
 
 	if (fd >= 0) {
 		is_stalled = !is_free(fd, path, false, &who) &&
 			(is_suspended(read_claim(fd)) || is_older(fd, path, LATE_MS));
+		is_outdated = is_replaced(fd);
 		close(fd);
 	} else if (errno == EACCES) {
 		err_set(&who, ERR_REFUSED, "another user");
 	}
+	if (is_outdated)
+		return lease_holder(path, holder);
 	str_printf(holder, LEASE_HOLDER_MAX, "%s", who.text);
 	return is_stalled;
 }
@@ -184,8 +198,8 @@ static bool put_claim(const struct lease *lease, bool expires_here, struct err *
 		return teamfile_fail("lock", lease->path, err);
 	if (!is_free(lease->fd, lease->path, expires_here, err))
 		return false;
-	str_printf(
-		line, sizeof(line), "%ld %ld %s\n", (long)getpid(), lease->token, this_host(host));
+	str_printf(line, sizeof(line), "%ld %ld %s\n%d", (long)getpid(), lease->token,
+		this_host(host), LEASE_VERSION);
 	return (lock_byte(lease->fd, lease->token, F_WRLCK) && write_line(lease->fd, line) &&
 		       lock_byte(lease->fd, 0, F_UNLCK)) ||
 		teamfile_fail("write", lease->path, err);
@@ -206,6 +220,74 @@ struct lease *lease_take(const char *path, bool expires_here, struct err *err)
 		close(lease.fd);
 	mem_free(&lease.path);
 	return NULL;
+}
+
+/* A new file, because a suspended holder may keep the guard of the old one. */
+static struct lease *replace_file(const char *path, struct err *err)
+{
+	char temporary[PATH_MAX + 32];
+
+	str_printf(temporary, sizeof(temporary), "%s.%ld", path, new_token());
+	struct lease *lease = lease_take(temporary, false, err);
+
+	if (lease == NULL || !teamfile_rename(temporary, path, err)) {
+		lease_release(&lease);
+		teamfile_remove(temporary);
+		return NULL;
+	}
+	mem_free(&lease->path);
+	lease->path = mem_strdup(path);
+	return lease;
+}
+
+struct lease *lease_take_from(const char *path, long token, struct err *err)
+{
+	struct lease *lease = NULL;
+	int fd = open_to_write(path);
+
+	if (fd < 0) {
+		teamfile_fail("write", path, err);
+		return NULL;
+	}
+	if (lock_byte(fd, TAKEOVER_BYTE, F_WRLCK) && !lease_is_lost(path, token))
+		lease = replace_file(path, err);
+	else
+		err_set(err, ERR_REFUSED, "another process");
+	/* On NFS, the holder can still find the old file under its name. */
+	if (lease != NULL)
+		write_line(fd, "");
+	lock_byte(fd, TAKEOVER_BYTE, F_UNLCK);
+	close(fd);
+	return lease;
+}
+
+long lease_token_at(const char *path)
+{
+	int fd = teamfile_open(path, O_RDONLY | OPEN_FLAGS);
+
+	if (fd < 0)
+		return 0;
+	struct lease_claim claim = read_claim(fd);
+
+	close(fd);
+	return claim.version >= LEASE_VERSION ? claim.token : 0;
+}
+
+long lease_token(const struct lease *lease)
+{
+	return lease->token;
+}
+
+bool lease_is_lost(const char *path, long token)
+{
+	int fd = teamfile_open(path, O_RDONLY | OPEN_FLAGS);
+
+	if (fd < 0)
+		return errno == ENOENT;
+	bool is_lost = read_claim(fd).token != token;
+
+	close(fd);
+	return is_lost;
 }
 
 /* A write gets its time from the file system, whatever this process takes the time to be. */

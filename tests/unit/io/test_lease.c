@@ -210,6 +210,31 @@ static void exactly_one_of_many_processes_takes_over(void **state)
 	}
 }
 
+static void a_suspended_holder_loses_its_lease_to_one_of_two_takers(void **state)
+{
+	pid_t pid = await_stop(start_rival(NULL));
+	long token = lease_token_at("lock");
+	struct err err = { 0 };
+
+	assert_false(lease_is_lost("lock", token));
+	struct lease *lease = lease_take_from("lock", token, NULL);
+
+	assert_null(lease_take_from("lock", token, &err));
+	assert_int_equal(err.code, ERR_REFUSED);
+	assert_true(lease_is_lost("lock", token));
+	assert_int_equal(finish(pid), 0);
+	assert_true(lease_renew(lease, NULL));
+	lease_release(&lease);
+}
+
+static void a_holder_from_before_version_2_offers_no_takeover(void **state)
+{
+	scratch_write("lock", "4711 999 ops-elsewhere\n");
+	assert_int_equal(lease_token_at("lock"), 0);
+	scratch_write("lock", "4711 999 ops-elsewhere\n2");
+	assert_int_equal(lease_token_at("lock"), 999);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, scratch_enter, scratch_leave)
 
 UNIT_MAIN()
@@ -225,6 +250,8 @@ UNIT_MAIN()
 		TEST(a_lock_that_is_a_link_to_another_file_is_refused),
 		TEST(only_the_holder_can_renew_or_release),
 		TEST(exactly_one_of_many_processes_takes_over),
+		TEST(a_suspended_holder_loses_its_lease_to_one_of_two_takers),
+		TEST(a_holder_from_before_version_2_offers_no_takeover),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
