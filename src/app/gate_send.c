@@ -112,7 +112,7 @@ static struct request route_of(
 {
 	const struct command_ops *ops = g->change.cm->ops;
 	struct request rq = { g->change.id, ops->api, TO_ZOOKEEPER, it->broker, REQUEST_TIMEOUT_MS,
-		.refreshes = ops->refreshes };
+		.refreshes = ops->refreshes, .lease = g->change.cm->lease };
 
 	if (ops->route != NULL)
 		ops->route(it, cl, &rq);

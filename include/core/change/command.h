@@ -219,12 +219,13 @@ struct command {
 	struct arena *text;  /* owns the strings of the items */
 	bool is_partly_sent; /* in the check between two requests */
 	bool is_undo;
-	uint64_t undone;         /* of an undo: the id of the change in the journal */
-	bool destroys;           /* with these items, its danger is DANGER_DESTROYS */
-	struct arena *forecasts; /* may be NULL */
-	const char *key;         /* that the console's pages name as its start; static */
-	const char *note;        /* for its page; static or in `text`; NULL: none */
-	const char *run;         /* the id of the run that sends it; borrowed; NULL: none */
+	uint64_t undone;            /* of an undo: the id of the change in the journal */
+	bool destroys;              /* with these items, its danger is DANGER_DESTROYS */
+	struct arena *forecasts;    /* may be NULL */
+	const char *key;            /* that the console's pages name as its start; static */
+	const char *note;           /* for its page; static or in `text`; NULL: none */
+	const char *run;            /* the id of the run that sends it; borrowed; NULL: none */
+	struct request_lease lease; /* of that run */
 };
 
 struct command *command_new(const struct command_ops *ops);

@@ -104,6 +104,12 @@ struct command_item {
 	bool is_journaled;  /* its outcome is */
 };
 
+/* The lock file of a run (io/files/lease.h). Its requests end when it has another holder. */
+struct request_lease {
+	const char *path; /* NULL: none */
+	long token;
+};
+
 struct request {
 	uint64_t id; /* of the change in the journal */
 	enum request_api api;
@@ -114,6 +120,7 @@ struct request {
 	size_t n;
 	unsigned refreshes;  /* as in command_ops */
 	dur_ms retention_ms; /* of committed offsets; -1: the broker's */
+	struct request_lease lease;
 };
 
 #endif

@@ -10,6 +10,7 @@
  *   a wrong address map, or TO_BROKER with an unchecked id   the same. A request waits for the first checks of the map
  *   an answer                                          topic by topic
  *   lost or silent after the request was handed over   OUTCOME_UNKNOWN, never a second try
+ *   the run has lost its lease                         one of these two, at once
  * Only when every topic is refused with NOT_CONTROLLER, so nothing was done, is the broker asked who is the controller, and the request goes there;
  * at most KAFKA_WRITE_MOVES times. When the kclient is freed, what waits is told as unsent, what is out as unanswered.
  *

@@ -80,6 +80,11 @@ bool net_on_ready(struct net *nt, mono_ms now, struct err *err) __attribute__((w
 bool net_read(struct net *nt, void *buf, size_t size, size_t *n, struct err *err) __attribute__((warn_unused_result));
 /* *n of `size` bytes were taken; 0 when none can be for now. */
 bool net_write(struct net *nt, const void *bytes, size_t size, size_t *n, struct err *err) __attribute__((warn_unused_result));
+/*
+ * In NET_OPEN. The kernel discards what it hasn't delivered after `limit_ms`, and when the connection
+ * or the process ends. Without this, it goes on trying for minutes. 0 restores that.
+ */
+void net_limit_delivery(struct net *nt, dur_ms limit_ms);
 /* In NET_OPEN: the socket, to be duplicated for a library. */
 int net_socket(const struct net *nt);
 /* Did it fail because the peer closed or reset the connection, once there was one? */

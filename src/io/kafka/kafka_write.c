@@ -20,6 +20,7 @@
 #include "core/cluster/quorum.h"
 #include "core/change/record.h"
 #include "io/clock.h"
+#include "io/files/lease.h"
 #include "kafka_outcome.h"
 #include "kclient_parts.h"
 #include "request.h"
@@ -52,6 +53,8 @@ struct kwrite_request {
 
 enum { PROBE_MS = 2000 }; /* short, because the check of the change gets older meanwhile */
 
+enum { LEASE_CHECK_MS = 250 };
+
 enum kwrite_step {
 	KWRITE_PROBING,    /* the broker that is to be unregistered */
 	KWRITE_CONNECTING, /* to ask who is the controller (`asks_who`), or to send */
@@ -76,6 +79,7 @@ struct kafka_write {
 	int32_t broker;            /* connected to; BROKER_NONE: not known which it is */
 	struct broker_address next; /* host is ours */
 	struct outcome *oc;
+	mono_ms lease_check_at;
 };
 
 /* ---- requests ------------------------------------------------------------------------------- */
@@ -126,6 +130,7 @@ bool kafka_write_send(struct kclient *kc, const struct request *what, struct err
 			return err_set(err, ERR_USAGE, "Kafka doesn't allow the topic name \"%s\"", what->items[i].topic);
 	rq = mem_alloc(sizeof(*rq));
 	*rq = (struct kwrite_request){ NULL, *what, codecs[what->api], arena_new(0) };
+	rq->what.lease.path = what->lease.path ? arena_strdup(rq->ar, what->lease.path) : NULL;
 	rq->what.items = items = arena_alloc(rq->ar, what->n * sizeof(*items));
 	for (size_t i = 0; i < what->n; i++)
 		items[i] = copy_item(rq->ar, &what->items[i]);
@@ -356,6 +361,7 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 
 	if (an->err)
 		return;
+	kconn_limit_delivery(kw->conn, 0);
 	if (!wire_change_decode(rq->codec, an->rd, an->version, rq->ar, &ds, &err)) {
 		give_up(kw, err.text);
 	} else if (is_forwarded(kw) && kafka_outcome_lost_controller(&ds)) {
@@ -415,6 +421,8 @@ static bool send_request(struct kafka_write *kw, struct err *err)
 	rq->codec->encode(kconn_begin(kw->conn, rq->codec->api, version), &rq->what);
 	if (!kconn_send(kw->conn, kc->now, deadline, on_answer, kw, err))
 		return false;
+	if (rq->what.lease.path)
+		kconn_limit_delivery(kw->conn, deadline);
 	kw->step = KWRITE_SENT;
 	log_put(LOG_INFO, "kafka_write", "request %llu: %s v%d of %zu %ss, to %s", (unsigned long long)rq->what.id,
 		wire_api_get(rq->codec->api)->name, version, rq->what.n, rq->codec->noun, kconn_name(kw->conn));
@@ -479,15 +487,29 @@ static bool is_due(const struct kafka_write *kw)
 	return kw->is_ready || (due.ms && kw->kc->now.ms >= due.ms);
 }
 
+/* The connection and the login take time, and the process may have been suspended since the gate's check. */
+static void check_lease(struct kafka_write *kw)
+{
+	const struct request_lease *lease = &kw->rq->what.lease;
+
+	if (!lease->path || kw->step == KWRITE_OVER || (!is_due(kw) && kw->kc->now.ms < kw->lease_check_at.ms))
+		return;
+	kw->lease_check_at.ms = kw->kc->now.ms + LEASE_CHECK_MS;
+	if (lease_is_lost(lease->path, lease->token))
+		give_up(kw, "this process no longer drives the run");
+}
+
 void kafka_write_turn(struct kafka_write *kw)
 {
 	bool may_begin = !klinks_find_map(kw->kc, LINK_MAP_PENDING);
 	struct kwrite_request *rq;
 
 	for (;;) {
-		if (kw->conn && is_due(kw))
+		if (kw->conn)
+			check_lease(kw);
+		if (kw->conn && kw->step != KWRITE_OVER && is_due(kw))
 			(kw->step == KWRITE_PROBING ? probe_turn : conn_turn)(kw);
-		if (kw->conn && kconn_awaits_turn(kw->conn))
+		if (kw->conn && kw->step != KWRITE_OVER && kconn_awaits_turn(kw->conn))
 			may_log_in(kw);
 		if (kw->rq)
 			act(kw);
@@ -506,6 +528,8 @@ struct kconn *kafka_write_conn(const struct kafka_write *kw)
 void kafka_write_watch(struct kafka_write *kw)
 {
 	kclient_watch(kw->kc, kw->conn, &kw->is_ready);
+	if (kw->conn && kw->rq->what.lease.path)
+		kclient_wake_at(kw->kc, kw->lease_check_at);
 }
 
 /* ---- life --------------------------------------------------------------------------------------------- */

@@ -313,6 +313,11 @@ bool kconn_is_hearing(const struct kconn *kc)
 	return kc->n_in > 0;
 }
 
+void kconn_limit_delivery(struct kconn *kc, dur_ms limit_ms)
+{
+	net_limit_delivery(kc->net, limit_ms);
+}
+
 size_t kconn_waiting(const struct kconn *kc)
 {
 	return kc->queue.n + kc->flying.n + kc->own.n;

@@ -98,6 +98,8 @@ struct wire_writer *kconn_begin(struct kconn *kc, enum wire_api api, int16_t ver
  * is not called. An answer is due within `timeout_ms`. */
 bool kconn_send(struct kconn *kc, mono_ms now, dur_ms timeout_ms, kconn_on_answer *answer, void *ctx, struct err *err)
 	__attribute__((warn_unused_result));
+/* When ready. As net_limit_delivery. */
+void kconn_limit_delivery(struct kconn *kc, dur_ms limit_ms);
 bool kconn_awaits_turn(const struct kconn *kc);
 /* The login begins at the next kconn_on_ready, and has `ready_timeout_ms` again. */
 void kconn_give_turn(struct kconn *kc, mono_ms now);

@@ -514,6 +514,15 @@ wall_ms net_certificate_expiry(const struct net *nt)
 	return nt->certificate_expiry;
 }
 
+void net_limit_delivery(struct net *nt, dur_ms limit_ms)
+{
+	struct linger resets = { .l_onoff = limit_ms > 0 };
+	unsigned timeout = (unsigned)limit_ms;
+
+	setsockopt(nt->fd, SOL_SOCKET, SO_LINGER, &resets, sizeof(resets));
+	setsockopt(nt->fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &timeout, sizeof(timeout));
+}
+
 int net_socket(const struct net *nt)
 {
 	return nt->fd;

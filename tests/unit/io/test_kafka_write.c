@@ -21,6 +21,7 @@
 #include "io/kafka/kclient.h"
 #include "tests/lib/peer.h"
 #include "tests/lib/change.h"
+#include "tests/lib/scratch.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/needs.h"
 #include "tests/lib/event_name.h"
@@ -499,6 +500,40 @@ static void at_the_end_what_is_out_is_unknown_and_what_waits_was_not_sent(void *
 	end(&ca);
 }
 
+/* The lock changes its holder when the peer pauses. */
+static void lose_lease_during(struct call *ca, const char *script)
+{
+	struct request *rq = delete_request(1, (const char *const[]){ "t" }, 1, 30000);
+
+	begin(ca, script, NULL);
+	assert_int_equal(scratch_enter(NULL), 0);
+	scratch_write("lock", "4711 999 ops1\n2");
+	rq->lease = (struct request_lease){ "lock", 999 };
+	start_registered(ca, 3);
+	assert_true(kafka_write_send(ca->kc, rq, NULL));
+	assert_int_equal(poll(&(struct pollfd){ .fd = ca->peers[0].out, .events = POLLIN }, 1, PEER_PATIENCE_MS), 1);
+	assert_int_equal(unlink("lock"), 0);
+}
+
+static void a_request_ends_with_the_lease_of_its_run(void **unused)
+{
+	char folder[PATH_MAX];
+	struct call ca;
+
+	assert_non_null(getcwd(folder, sizeof(folder)));
+	lose_lease_during(&ca, "accept; expect ApiVersions 3; pause; bye");
+	hear_one(&ca, 1, OUTCOME_REFUSED, 0, BROKER_NONE, "nothing was sent: this process no longer drives the run");
+	peer_go_on(&ca.peers[0]);
+	end(&ca);
+	assert_true(scratch_leave(NULL) == 0 && chdir(folder) == 0);
+
+	lose_lease_during(&ca, HELLO EXPECT_T "pause; cut");
+	hear_one(&ca, 1, OUTCOME_UNKNOWN, 0, BROKER_NONE, "no answer: this process no longer drives the run");
+	peer_go_on(&ca.peers[0]);
+	end(&ca);
+	assert_true(scratch_leave(NULL) == 0 && chdir(folder) == 0);
+}
+
 static void a_refused_login_is_not_sent_again_with_the_next_request(void **state)
 {
 	struct call ca;
@@ -600,6 +635,7 @@ UNIT_MAIN()
 		cmocka_unit_test(an_answer_that_is_overdue_is_not_waited_for_and_not_heard),
 		cmocka_unit_test(an_answer_that_comes_twice_is_one_outcome),
 		cmocka_unit_test(at_the_end_what_is_out_is_unknown_and_what_waits_was_not_sent),
+		cmocka_unit_test(a_request_ends_with_the_lease_of_its_run),
 		cmocka_unit_test(a_refused_login_is_not_sent_again_with_the_next_request),
 		cmocka_unit_test(a_request_waits_for_the_checks_of_the_other_brokers),
 		cmocka_unit_test(an_unchecked_broker_gets_only_requests_that_any_broker_may_get),
