@@ -26,7 +26,7 @@ struct arena;
 
 /* `topics` NULL is all of them, n 0 none (brokers and controller alone). */
 void wire_metadata_encode(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n);
-/* The same, and asks for the authorized operations of these topics (KIP-430). */
+/* The same, and asks for the authorized operations of these topics and of the cluster (KIP-430). */
 void wire_metadata_encode_rights(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n);
 bool wire_metadata_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct metadata *out, struct err *err)
 	__attribute__((warn_unused_result));

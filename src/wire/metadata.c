@@ -45,7 +45,7 @@ static void encode(struct wire_writer *wr, int16_t version, const char *const *t
 	}
 	wire_put_bool(wr, false); /* AllowAutoTopicCreation */
 	if (version >= 8 && version <= 10)
-		wire_put_bool(wr, false); /* IncludeClusterAuthorizedOperations */
+		wire_put_bool(wr, with_rights); /* IncludeClusterAuthorizedOperations */
 	if (version >= 8)
 		wire_put_bool(wr, with_rights); /* IncludeTopicAuthorizedOperations */
 	wire_put_tags(wr);
@@ -132,7 +132,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 		read_topic(ps);
 	md->n_partitions = ps->kinds[PARTITIONS].n;
 	if (ps->version >= 8 && ps->version <= 10)
-		wire_get_i32(rd, "cluster's authorized operations");
+		md->operations = wire_get_i32(rd, "cluster's authorized operations");
 	wire_skip_tags(rd);
 }
 

@@ -77,6 +77,8 @@ bool session_can_inquire(const struct session *ss);
 bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)
 	__attribute__((warn_unused_result));
 void session_inquire_end(struct session *ss);
+/* Queries this login's rights on the cluster and on these topics. Without a topic, it ends that. */
+void session_ask_rights(struct session *ss, const char *const *topics, size_t n);
 
 /* Replaces the needs of `owner`, which is any address, and leaves `needs` empty. Repeating a call sends nothing. */
 void session_declare(struct session *ss, const void *owner, struct need_list *needs);

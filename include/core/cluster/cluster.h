@@ -136,6 +136,7 @@ struct topic {
 	uint32_t n_sized;         /* how many */
 	bool md_visible;          /* an answer to Metadata listed it, or said by its name that the broker knows none: we have the right to see it */
 	uint8_t may_delete;       /* enum know: this login's right, queried before a deletion; unreadable: the broker doesn't say */
+	uint8_t may_configure;    /* the same for ALTER_CONFIGS, queried before a takeover of a run */
 	uint8_t md_missing;       /* answers to Metadata in a row that did not list it, up to 255 */
 	wall_ms md_missing_since; /* of the first of them */
 	bool dirty;               /* stands in the model's list of changed topics, at dirty_at */
@@ -287,6 +288,8 @@ struct cluster {
 
 	/* The brokers' word. */
 	struct fact asked_fact; char *asked_why; /* known when all that was to be asked first was answered or given up; unreadable: nobody could be reached */
+	mono_ms rights_seen;         /* the last answer about this login's rights, or its failure */
+	uint8_t may_alter, may_configure; /* enum know: ALTER and ALTER_CONFIGS on the cluster, by that answer */
 	mono_ms brokers_seen;        /* of the last answer of any broker */
 	char *metadata_why;          /* unreadable: why */
 	struct fact metadata_fact;   /* of the last answer to Metadata for all topics */

@@ -48,6 +48,7 @@ struct metadata {
 	struct md_topic *topics;
 	struct md_partition *partitions; /* of all topics, topic after topic */
 	uint32_t n_brokers, n_topics, n_partitions;
+	int32_t operations; /* as in md_topic, for the cluster; v8 to v10 */
 };
 
 /* An answer with the arena that all of it lies in. */

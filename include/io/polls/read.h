@@ -39,6 +39,7 @@ struct read_type {
 	enum read_target target;
 	size_t most_subjects;   /* in a request of a round; 0: READ_NAMES_MAX */
 	int16_t many_since;     /* earlier versions take only one subject */
+	int16_t most_version;   /* 0: the highest that both sides speak */
 	bool needs_zookeeper;   /* on a broker that has one (io/kafka/guarded.h) */
 	bool is_forwarded;      /* to a controller (io/kafka/forwarded.h) */
 	bool reads_remote;      /* with tiered storage (io/kafka/remote.h) */

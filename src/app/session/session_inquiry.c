@@ -33,15 +33,23 @@ void session_inquire_end(struct session *ss)
 	session_withdraw(ss, in);
 }
 
-/* Each inquiry asks again whether the login may delete the topics. */
+void session_ask_rights(struct session *ss, const char *const *topics, size_t n)
+{
+	struct poll_subjects *subjects = &ss->live.needs.subjects[POLL_RIGHTS];
+
+	poll_subjects_fill_topics(subjects, topics, n);
+	ss->live.n_rights_queries++; /* each call asks again */
+	for (size_t i = 0; i < subjects->n; i++)
+		subjects->v[i].version = ss->live.n_rights_queries;
+}
+
 static void need_rights(struct session *ss, const struct command *cm)
 {
-	struct poll_subject *topics = mem_array(cm->n_items + 1, sizeof(*topics));
+	const char **topics = mem_array(cm->n_items + 1, sizeof(*topics));
 
 	for (size_t i = 0; i < cm->n_items; i++)
-		topics[i] = (struct poll_subject){ cm->items[i].topic,
-			.version = (int64_t)ss->live.inquiry.id };
-	poll_subjects_fill(&ss->live.needs.subjects[POLL_RIGHTS], topics, cm->n_items);
+		topics[i] = cm->items[i].topic;
+	session_ask_rights(ss, topics, cm->n_items);
 	mem_free(&topics);
 }
 

@@ -93,6 +93,7 @@ struct live {
 	struct zk *zk;           /* NULL: ZooKeeper is not asked */
 	struct kclient *kafka;   /* NULL: brokers are not asked */
 	bool may_write;          /* the adapters were made so */
+	int64_t n_rights_queries;
 	bool may_validate;       /* requests that only validate a change may be sent */
 	struct reach *reach;
 	struct trace_writer *record;

@@ -859,24 +859,37 @@ void model_brokers_asked(struct model *md, struct event *ev)
 	md->bits |= CHG_LINKS;
 }
 
-/* A listed topic may be described, so without that bit the broker reports no operations at all. */
-static enum know may_delete(const struct md_topic *reported)
-{
-	enum { ACL_DELETE = 1 << 6, ACL_DESCRIBE = 1 << 8 };
+enum { ACL_DELETE = 1 << 6, ACL_ALTER = 1 << 7, ACL_DESCRIBE = 1 << 8, ACL_ALTER_CONFIGS = 1 << 11 };
 
-	if (!(reported->operations & ACL_DESCRIBE))
+/* A listed topic may be described, so without that bit the broker reports no operations at all. */
+static enum know has_right(int32_t operations, int32_t wanted)
+{
+	if (!(operations & ACL_DESCRIBE))
 		return KNOW_UNREADABLE;
-	return reported->operations & ACL_DELETE ? KNOW_PRESENT : KNOW_ABSENT;
+	return operations & wanted ? KNOW_PRESENT : KNOW_ABSENT;
+}
+
+static enum know has_topic_right(const struct md_topic *reported, int32_t wanted)
+{
+	return reported->error == ERROR_TOPIC_FORBIDDEN ? KNOW_ABSENT : has_right(reported->operations, wanted);
 }
 
 void model_rights(struct model *md, struct event *ev)
 {
+	int32_t on_cluster = ev->know == KNOW_PRESENT ? ev->u.metadata->md.operations : 0;
+
+	md->cl.rights_seen = model_fact(ev).seen;
+	md->cl.may_alter = (uint8_t)has_right(on_cluster, ACL_ALTER);
+	md->cl.may_configure = (uint8_t)has_right(on_cluster, ACL_ALTER_CONFIGS);
 	for (uint32_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.metadata->md.n_topics; i++) {
 		const struct md_topic *reported = &ev->u.metadata->md.topics[i];
 		struct topic *tp = map_find(md->cl.topic_by_name, reported->name);
-		enum know right = reported->error == ERROR_TOPIC_FORBIDDEN ? KNOW_ABSENT : may_delete(reported);
+		enum know right = has_topic_right(reported, ACL_DELETE);
 
-		if (tp == NULL || tp->may_delete == right)
+		if (tp == NULL)
+			continue;
+		tp->may_configure = (uint8_t)has_topic_right(reported, ACL_ALTER_CONFIGS);
+		if (tp->may_delete == right)
 			continue;
 		tp->may_delete = (uint8_t)right;
 		model_topic_mark(md, tp);

@@ -4,6 +4,7 @@
 #include "base/array.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "io/clock.h"
 #include "kclient_parts.h"
 #include "wire/versions.h"
@@ -70,8 +71,11 @@ bool request_check(const struct kclient *kc, const struct read_call *call,
 	if (schedule_quota_delay(kc->polls, channel->broker, kc->now) > 0)
 		return err_set(&failure->err, ERR_LIMIT, "this client is over its quota");
 	failure->names_broker = channel->broker >= 0;
-	if (request_choose(kc, channel->conn, call->row->type->api, version, &failure->err))
+	if (request_choose(kc, channel->conn, call->row->type->api, version, &failure->err)) {
+		if (call->row->type->most_version > 0)
+			*version = MIN(*version, call->row->type->most_version);
 		return true;
+	}
 	failure->end = CALL_UNSUPPORTED;
 	return false;
 }

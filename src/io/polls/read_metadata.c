@@ -101,10 +101,11 @@ const struct poll_type poll_peer_metadata = {
 	.asked_with = ASK_METADATA,
 };
 
-/* The broker checks every operation on every topic, so this asks only before a deletion. */
+/* The broker checks every operation on every topic, so this asks only when it counts. */
 const struct poll_type poll_rights = {
 	.read.api = WIRE_METADATA,
 	.read.target = READ_TO_ANY,
+	.read.most_version = 10, /* the last one with the rights on the cluster */
 	.read.encode = encode_rights,
 	.read.decode = decode,
 	.when = POLL_SWEEP,

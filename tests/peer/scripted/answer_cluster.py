@@ -7,7 +7,7 @@ from kafka_wire import (array, compact_array, compact_ids, compact_text, ids, pa
                         take_count, take_text, text)
 
 from . import errors
-from .state import OFFSETS_TOPIC, Log
+from .state import ACL_OPERATIONS, OFFSETS_TOPIC, Log
 
 TAILS_VERSION = 4  # of Metadata; only librdkafka sends it
 PARTITIONS_PER_PAGE = 2
@@ -55,6 +55,7 @@ def metadata_with_ids(request):
     cluster = request.cluster
     brokers = [pack("i", number) + compact_text(host) + pack("i", port) + compact_text(rack) + b"\0"
                for number, host, port, rack in listed_brokers(request)]
+    rights = sum(1 << ACL_OPERATIONS[name] for name in cluster.rights or [])
     topic_ids = {name: pack("qq", 7, index) for index, name in enumerate(cluster.topics)}
     topics = []
     for name, error, partitions in listed_topics(request, names if count >= 0 else cluster.topics):
@@ -62,9 +63,9 @@ def metadata_with_ids(request):
                    + compact_ids(cluster.isr_of(part)) + compact_ids(cluster.offline_of(part)) + b"\0"
                    for number, part in partitions.items()]
         topics.append(pack("h", error) + compact_text(name) + topic_ids.get(name, bytes(16)) + b"\0"
-                      + compact_array(entries) + pack("ib", 0, 0))
+                      + compact_array(entries) + pack("ib", rights, 0))
     return (pack("i", 0) + compact_array(brokers) + compact_text(cluster.id)
-            + pack("i", named_controller(cluster)) + compact_array(topics) + pack("ib", 0, 0))
+            + pack("i", named_controller(cluster)) + compact_array(topics) + pack("ib", rights, 0))
 
 
 def refuse_tails(request):

@@ -17,6 +17,7 @@ APIS = {"versions": [0, 3], "metadata": [0, 10], "dirs": [0, 1], "configs": [0, 
         "offsets": [0, 2], "fetch": [0, 11], "producers": [0, 0], "acls": [0, 2], "abort": [0, 1],
         "list-transactions": [0, 0], "transactions": [0, 0],
         "quorum": [0, 1], "cluster": [0, 2], "unregister": [0, 0], "eligible": [0, 0]}
+ACL_OPERATIONS = {"delete": 6, "alter": 7, "describe": 8, "alter-configs": 11}
 KRAFT_APIS = ("quorum", "cluster", "unregister", "eligible")
 
 
@@ -215,6 +216,7 @@ class Cluster:
     batches_per_fetch: int = None
     quota_ms: int = 0  # ListGroups asks for this pause
     login: Login = Login()
+    rights: list = None  # of ACL_OPERATIONS, on the cluster and on each topic (default: not reported)
     certificate: str = None  # new connections use TLS, with FOLDER/certs/NAME.pem of certs.sh
 
     def runs(self, broker):
