@@ -23,6 +23,7 @@
 #include "batch/usage.h"
 #include "commit.h"
 #include "io/clock.h"
+#include "io/net/sasl_kerberos.h"
 #include "io/rdk/rdk.h"
 #include "io/token/child.h"
 #include "ui/terminal/term.h"
@@ -102,6 +103,7 @@ static void drive_detached(const struct launch *launch, void *ctx)
 	opt.record_file = NULL;
 	ask.watch = true;
 	ask.memory = false;
+	sasl_kerberos_keep_ticket();
 	if (exit_init())
 		ss = session_new(&opt, from->reach, ask, &err);
 	if (ss != NULL) {
@@ -152,8 +154,12 @@ static int run_live(const struct options *opt)
 	reach = reach_new(opt, clock_wall());
 	exit_block();
 	why = reach_error(reach);
-	bool may_detach = opt->command == NULL || (opt->detaches && opt->execute);
+	bool drives_runs = str_same(opt->command, "reassign") && opt->execute;
+	bool may_take_over = opt->value[OPT_CONTROL] != NULL || opt->value[OPT_CANCEL] != NULL;
+	bool may_detach = opt->command == NULL || (drives_runs && (opt->detaches || may_take_over));
 
+	if (drives_runs)
+		sasl_kerberos_keep_ticket();
 	if (why == NULL && opt->policy.operate && may_detach)
 		launcher_open(drive_detached, &(struct inheritance){ .opt = opt, .reach = reach });
 	if (exit_signal()) {

@@ -47,12 +47,15 @@ libapp_a_SOURCES = \
 	src/app/runs/runner_find.c \
 	src/app/runs/runner_folder.c \
 	src/app/runs/runner_hold.c \
+	src/app/runs/runner_lack.c \
 	src/app/runs/runner_launch.c \
 	src/app/runs/runner_list.c \
 	src/app/runs/runner_orders.c \
 	src/app/runs/runner_parts.h \
 	src/app/runs/runner_status.c \
+	src/app/runs/runner_takeover.c \
 	src/app/runs/runner_turn.c \
+	src/app/runs/runner_wait.c \
 	src/app/session/operate.c \
 	src/app/session/operate_flow.c \
 	src/app/session/operate_rescue.c \

@@ -169,6 +169,7 @@ is 'a throttle that the broker cannot set fails' \
 ok '... after a few attempts, not after --timeout' said 'continue at their previous rate'
 
 # ---- a suspended process ----
+journal=$scratch/.local/state/kafops/journal
 printf 'set\t/brokers/topics/t.00/partitions/0/state\t%s\n' \
     '{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":2,"isr":[1]}' | sandbox zk-batch >&2
 set_replicas 1,2 2
@@ -190,8 +191,10 @@ kill -STOP "$(run_processes)"
 wait_text STALLED
 reassign --runs --json >/dev/null
 is '--runs shows the stalled run' "$(json '.items[0].state')" stalled
+mv "$journal" "$journal.kept" && mkdir "$journal" # so that the sender can't take over
 is 'an order for it times out' "$(reassign --cancel --operate --execute --expect-partitions 1 --timeout 3s)" 4
 ok '... and is withdrawn' said 'The request is withdrawn'
+rmdir "$journal" && mv "$journal.kept" "$journal"
 kill -CONT "$(run_processes)"
 wait_text 'RUNNING'
 is 'after SIGCONT, the next order is taken' "$(reassign --control grow --throttle none --operate --execute)" 0
@@ -205,6 +208,8 @@ send C-z
 ok 'Ctrl-Z warns in a batch run' wait_text 'the run is suspended too'
 wait_text Stopped
 send fg Enter
+is_running() { reassign --runs --json >/dev/null && [ "$(json '.items[0].state')" != stalled ]; }
+poll is_running
 is '... which continues after fg' "$(reassign --control grow --pause --operate --execute)" 0
 terminals_stop
 

@@ -200,6 +200,7 @@ unit_programs += tests/unit/app/unit
 tests_unit_app_unit_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_unit_app_unit_SOURCES = \
 	tests/lib/unit.c \
+	tests/unit/app/runner_users.h \
 	tests/unit/app/test_background.c \
 	tests/unit/app/test_commands.c \
 	tests/unit/app/test_every_change.c \
@@ -209,6 +210,7 @@ tests_unit_app_unit_SOURCES = \
 	tests/unit/app/test_profile.c \
 	tests/unit/app/test_reach.c \
 	tests/unit/app/test_runner.c \
+	tests/unit/app/test_runner_orders.c \
 	tests/unit/app/test_session.c \
 	tests/unit/app/test_world.c
 

@@ -127,7 +127,7 @@ bool runs_open_driven(struct console *co, const char *id)
 /* Changes with the state of the run. 0: our request is pending. */
 static uint64_t fact_of(const struct run_entry *entry)
 {
-	if (entry && entry->has_orders)
+	if (entry && entry->awaits_effect)
 		return 0;
 	if (!run_entry_is_open(entry))
 		return 1;
@@ -149,7 +149,7 @@ static const char *offer_text(struct console *co, const struct run_entry *entry)
 	return arena_printf(co->ar, "Run %s is %s: %s. Press 7 to %s it.",
 		run_entry_name(entry, co->ar), run_entry_state(entry).text,
 		run_done_text(entry->run, session_cluster(co->ss), co->ar),
-		runs_refusal(co) || entry->is_stalled ? "see" : "resume");
+		runs_refusal(co) ? "see" : "resume");
 }
 
 static void say_offer(struct console *co, const struct run_entry *entry)

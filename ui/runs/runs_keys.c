@@ -84,8 +84,9 @@ static bool can_resume(const struct run_entry *entry)
 	/* An older kafops posts no status. */
 	bool may_wait = !status || status->has_closed_gate;
 
-	return entry->held == HELD_BY_NONE || run->mode != RUN_ACTIVE || may_wait ||
-		run_awaits_confirmation(run) || run_blocking_group(run);
+	return entry->held == HELD_BY_NONE || run_entry_is_unable(entry) ||
+		run->mode != RUN_ACTIVE || may_wait || run_awaits_confirmation(run) ||
+		run_blocking_group(run);
 }
 
 const char *runs_resume_obstacle(const struct console *co)
@@ -99,7 +100,7 @@ const char *runs_pause_obstacle(const struct console *co)
 {
 	const struct run_entry *entry = runs_entry_here(co);
 
-	if (entry->run->mode == RUN_PAUSED && !entry->has_orders)
+	if (entry->run->mode == RUN_PAUSED && !entry->has_orders && !entry->run->has_open_order)
 		return "The run is paused.";
 	return NULL;
 }

@@ -26,14 +26,21 @@ static const struct {
 	[ORDER_GIVE_WAY] = { "give way to: ", "Requested a change of the groups to give way to." },
 };
 
+/* Resuming overrides no gate, and finishes an interrupted cancel. */
+static bool only_resumes(const struct run_entry *entry)
+{
+	if (run_needs_continue(entry->run))
+		return false;
+	return entry->held == HELD_BY_NONE ||
+		(run_entry_is_unable(entry) && entry->run->mode != RUN_STOPPING);
+}
+
 static bool send_order(struct console *co, struct run_order order)
 {
 	enum run_verb verb = order.verb;
 	struct run_ui *ru = co->runs;
 	const struct run_entry *entry = run_entry_named(ru->list, ru->subject);
-	/* Resuming overrides no gate, and finishes an interrupted cancel. */
-	bool resumes = verb == ORDER_CONTINUE && run_entry_is_open(entry) &&
-		entry->held == HELD_BY_NONE && !run_needs_continue(entry->run);
+	bool resumes = verb == ORDER_CONTINUE && run_entry_is_open(entry) && only_resumes(entry);
 	struct err err = { 0 };
 	bool resumes_first = verb == ORDER_SAME_TOPICS && run_entry_is_open(entry) &&
 		entry->held == HELD_BY_NONE;
@@ -63,8 +70,9 @@ static const char *driver_text(const struct run_entry *entry, struct arena *ar)
 {
 	const char *name = run_entry_name(entry, ar);
 
-	if (entry->is_stalled)
-		return run_stalled_text(entry, ar);
+	if (run_entry_is_unable(entry))
+		return arena_printf(ar, "A new process takes over run %s, because %s can't act.",
+			name, entry->holder);
 	if (entry->held == HELD_BY_US)
 		return "";
 	if (entry->held == HELD_BY_NONE)
@@ -112,8 +120,7 @@ void runs_steer(struct console *co, enum run_verb verb)
 				? ""
 				: "On Kafka 2.6.0 to 3.4.0 this frees no space. ",
 			help);
-	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE &&
-		(entry->held != HELD_BY_NONE || run_needs_continue(entry->run))) {
+	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE && !only_resumes(entry)) {
 		help = arena_printf(co->key_ar, "%s %s",
 			run_blocking_group(entry->run) &&
 					(!status || !status->has_closed_gate ||

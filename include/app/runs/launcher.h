@@ -14,6 +14,7 @@
 struct launch {
 	char cluster_id[NAME_MAX + 1];
 	char run[PATH_MAX]; /* its id, or the path of its file */
+	long token;         /* of its lease, which passes on without being free */
 	bool is_new;        /* this process has just checked the run's topics */
 };
 

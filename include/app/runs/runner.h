@@ -2,7 +2,7 @@
 /*
  * The runs of a cluster, for console and batch. Reads the runs folder, and drives runs: holds their
  * locks, saves their files before each request, and sends through a gate.
- * With an open launcher, this process drives no run. It holds one only until runner_hand_over.
+ * A console or --detach drives no run. It holds one only until runner_hand_over.
  */
 #ifndef APP_RUNS_RUNNER_H
 #define APP_RUNS_RUNNER_H
@@ -34,6 +34,8 @@ bool runner_is_sending(const struct runner *rn);
 void runner_stop(struct runner *rn);
 /* Before an exit that no person has ordered: the open runs of this process then need a person. */
 void runner_give_up(struct runner *rn, const char *why);
+/* Why new connections fail, although open ones may still answer. NULL: none has failed. */
+const char *runner_connection_error(const struct runner *rn);
 /* True while those throttles aren't in force. */
 bool runner_is_leaving(const struct runner *rn);
 
@@ -41,11 +43,14 @@ bool runner_is_leaving(const struct runner *rn);
 const struct run_entry *runner_find(struct runner *rn, const char *name, struct err *err);
 /* Takes a run that the operator has confirmed. NULL: nothing was sent. */
 const struct run_entry *runner_start(struct runner *rn, struct run *run, struct err *err);
-/* Fails, and names the holder, if another process drives the run. */
+/*
+ * Fails, and names the holder, if another process drives the run. If that process can't act, the
+ * entry has `awaits_effect` until this process has taken over, or has a `refusal`.
+ */
 bool runner_resume(struct runner *rn, const char *id, struct err *err);
 /*
- * Passes the order to the process that drives the run. If none does, this process takes over, but
- * only ORDER_CONTINUE lets it start more partitions.
+ * Passes the order to the process that drives the run, and takes over if that process can't act.
+ * If none drives the run, this process does, but only ORDER_CONTINUE lets it start more partitions.
  */
 bool runner_order(
 	struct runner *rn, const char *id, const struct run_order *order, struct err *err);
@@ -59,13 +64,15 @@ bool runner_cancel(struct runner *rn, const struct plan *partitions, struct err 
 enum gate_verdict runner_accept_cancel(struct runner *rn, struct plan **shown);
 enum gate_verdict runner_confirm_cancel(
 	struct runner *rn, struct plan **shown, const char *id, struct err *err);
-/* Withdraws the orders that other processes haven't taken. True if there were any. */
+/* Stops waiting for other processes. True: it has withdrawn an order that they hadn't taken. */
 bool runner_withdraw(struct runner *rn);
 /* Stores the text next to the run file. Returns the path, which is valid as long as the entry. */
 const char *runner_save_report(
 	struct runner *rn, const char *id, const struct strbuf *text, struct err *err);
 
-/* Starts a process for each run that this process holds. After a failure, the run can be resumed.
+/*
+ * Starts a process for each run that this process holds, or, if it drives runs itself, that it has
+ * taken over. After a failure, the run can be resumed.
  */
 bool runner_hand_over(struct runner *rn, struct err *err);
 /*

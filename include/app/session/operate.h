@@ -78,6 +78,7 @@ struct operate {
 	struct rescue_driver *rescue; /* NULL: none is being sent */
 	bool awaits_step;
 	struct record_who who;
+	uint64_t last_note_id;
 	struct err no_journal;
 	struct err unwritable; /* the journal, as last checked */
 	struct appraisal ap;
@@ -98,6 +99,9 @@ void operate_end_appraisal(struct operate *op);
 /* Makes `run_gate`, which asks `may_send` before each request. The caller frees it. */
 void operate_open_run_gate(
 	struct operate *op, bool (*may_send)(void *ctx, struct err *err), void *ctx);
+/* Notes in the journal who has given an order to a run. A failure doesn't stop the order. */
+void operate_note_order(
+	struct operate *op, const char *run, const struct record_who *who, const char *text);
 /* Notes in the journal that a resumed run takes care of its intents without an outcome. */
 void operate_close_intents(struct operate *op, const char *run);
 /* The same for one intent, with `text` as the note. */

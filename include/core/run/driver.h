@@ -47,7 +47,9 @@ struct driver_status {
 	const char *wait_reason; /* why fewer partitions move than `parallel` allows; may be NULL */
 	bool is_measuring;       /* that reason is the wait for the producers' rates */
 	bool is_reading;         /* the process has just started, and takes no order yet */
-	bool has_failed;         /* the process can't save the run or log in; `blocker` says why */
+	bool lacks_access;       /* a missing right or connection causes `lacks_throttle` */
+	bool is_cut_off;         /* the process can't act, so another one may take over */
+	bool has_failed;         /* that has lasted, or it can't save the run; `blocker` says why */
 	size_t n_unlisted;       /* after driver_leave: moving partitions that may lack an entry */
 };
 
@@ -63,6 +65,9 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 	uint64_t journal_id, const char *refusal);
 bool driver_order(struct driver *dr, const struct run_facts *fa, const struct run_order *order,
 	struct err *err);
+/* Before the first step: `holder` is still alive, so its last request may yet arrive. */
+void driver_take_over(struct driver *dr, const struct run_facts *fa, const char *holder,
+	const char *user, const char *cause);
 /*
  * Before an exit. True: the throttle can't stay as it is. Until the status is settled, further
  * steps then only set the lowest scheduled rate, and add small copies to the follower lists.

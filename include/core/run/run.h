@@ -147,6 +147,7 @@ struct run_note {
 		NOTE_BLOCKED,
 		NOTE_UNBLOCKED
 	} kind;
+	const char *user; /* who has given the order that the line reports; NULL: it reports none */
 };
 
 /*
@@ -154,9 +155,8 @@ struct run_note {
  * open run with a `name` and without a holder has lost its driver.
  */
 struct run_process {
-	const char *name;       /* "process 4711 on ops1"; NULL: none */
-	const char *failure;    /* why it gave up, as a sentence; NULL: it didn't */
-	wall_ms handed_over_at; /* when it left the run to a new process; 0: it didn't */
+	const char *name;    /* "process 4711 on ops1"; NULL: none */
+	const char *failure; /* why it gave up, as a sentence; NULL: it didn't */
 };
 
 struct run {
@@ -170,13 +170,14 @@ struct run {
 	struct run_settings settings;
 	enum run_mode mode;
 	enum run_limit limit;
+	bool has_open_order;         /* an order is saved, but not in force on the brokers yet */
 	bool only_cancels;           /* from run_new_cancel */
 	bool refuses_outages;        /* unless accepted; false in runs before version 6 */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
 	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
 	bool is_unconfirmed;    /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */
 	wall_ms sent_at;        /* of its last request */
-	wall_ms unanswered_at;  /* of the last one that a broker may still forward; 0: none */
+	wall_ms unanswered_at;  /* of the last one that may still arrive; 0: none */
 	struct run_part *parts; /* sorted by topic and partition; only partitions that change */
 	struct run_rate *rates;
 	struct run_topic *topics; /* sorted */
@@ -221,8 +222,14 @@ struct run_order {
 	int64_t rate;      /* 0: no throttle */
 	const char *topic; /* to cancel; NULL: all partitions */
 	int32_t partition;
-	const char *text; /* the timetable, or the groups and their limit; NULL: none */
+	const char *text;        /* the timetable, or the groups and their limit; NULL: none */
+	const char *user, *host; /* who gives it; NULL: kafops itself, or an older kafops */
+	bool is_automatic;       /* so it gets no user */
 };
+
+/* "pause the run", "set the throttle to 5 MB/s" */
+const char *run_order_text(const struct run_order *order, struct arena *ar);
+bool run_verb_changes_rates(enum run_verb verb);
 
 /* Copies a plan that has passed the check. The caller sets `user` and `host`. */
 struct run *run_new(const struct plan *plan, const struct cluster *cl,

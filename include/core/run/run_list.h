@@ -17,11 +17,13 @@ struct run_entry {
 	const struct driver_status *posted; /* by another process that drives it; may be NULL */
 	bool is_unseen;      /* this user has detached the run, and no console has shown its end */
 	bool is_interrupted; /* by runner_leave_processes */
-	bool is_handed_over; /* no process holds the run, but a new one is about to take it */
 	bool is_stalled;     /* the holder is suspended, or doesn't renew its lock */
 	bool is_withdrawn;   /* our last order, because the holder didn't take it; see `refusal` */
+	bool is_only_saved;  /* our last order wasn't in force in time; see `refusal` */
+	bool awaits_effect;  /* of our order or takeover, while another process drives the run */
+	bool goes_on;        /* this command has taken the run over, and then hands it over */
 	bool has_orders;     /* from this process, which the holder hasn't carried out yet */
-	const char *refusal; /* why the holder refused our last order; NULL: it didn't */
+	const char *refusal; /* why our last order isn't in force; NULL: it is, or is pending */
 	const char *error;   /* why this process can't read or drive the run; NULL: it can */
 };
 
@@ -48,6 +50,8 @@ const struct driver_status *run_entry_status(const struct run_entry *entry);
 bool run_entry_has_blocker(const struct run_entry *entry);
 /* Why the process that drives the run can't do its work, or NULL. */
 const char *run_entry_failure(const struct run_entry *entry);
+/* Another process may take over, because the holder is stalled or can't act. */
+bool run_entry_is_unable(const struct run_entry *entry);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition);

@@ -23,6 +23,8 @@ const char *run_command(const struct run_entry *entry, struct run_options option
 /* What keeps a run open: "2 unfinished partitions, and the throttle on broker 3 (down)". */
 const char *run_left_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 /* Why a holder that is stalled matters, and what helps. */
+#define RUN_STALLED_ADVICE \
+	"Continue that process with kill -CONT. Or end it with kill -KILL, and resume the run."
 const char *run_stalled_text(const struct run_entry *entry, struct arena *ar);
 /* "orders 3: TEXT", or only the text if the finding names no partition. The result is in `ar`. */
 const char *run_finding_text(const struct plan_finding *finding, struct arena *ar);
@@ -33,8 +35,8 @@ const char *run_report_counts(const struct run *run, const struct cluster *cl, s
 	"Closing ends the run for good. A throttle that can't be restored stays set. No more " \
 	"partitions start, and stuck moves may continue unthrottled."
 #define RUN_SUSPEND_WARNING \
-	"the run is suspended too. Kafka keeps copying, but no partition starts, no disk is " \
-	"watched, and no other kafops can steer the run. Type fg to continue."
+	"the run is suspended too. Kafka keeps copying, but no partition starts, and no disk " \
+	"is watched. Type fg to continue."
 
 bool run_has_changed_throttle(const struct run *run);
 

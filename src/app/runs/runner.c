@@ -15,7 +15,7 @@ struct runner *runner_new(const struct options *opt, struct operate *op)
 {
 	struct runner rn = { .opt = opt, .op = op, .ar = arena_new(0) };
 
-	rn.launches = launcher_is_open();
+	rn.launches = launcher_is_open() && (opt->command == NULL || opt->detaches);
 	rn.list.options = runner_options(opt, rn.ar);
 	return mem_dup(&rn, sizeof(rn));
 }
@@ -83,14 +83,16 @@ static bool may_operate(struct runner *rn, struct err *err)
 
 static bool needs_polls(const struct run_slot *slot)
 {
-	return slot->lease != NULL || slot->n_sent > 0 || slot->io != NULL;
+	return slot->lease != NULL || slot->wait.is_on || slot->io != NULL;
 }
 
 static void poll_slot(struct runner *rn, struct run_slot *slot)
 {
 	slot_finish_io(rn, slot, false);
-	if (!rn->is_stopped)
-		orders_poll(rn, slot);
+	if (!rn->is_stopped) {
+		orders_take(rn, slot);
+		wait_follow(rn, slot);
+	}
 	if (slot->lease != NULL && slot->driver != NULL)
 		status_post(rn, slot);
 	if (slot->lease != NULL && slot->renewed.ms <= runner_after(rn, -LEASE_RENEW_MS).ms) {
@@ -158,6 +160,8 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 		}
 		if (runner_until(rn, rn->next_poll) == 0) {
 			rn->next_poll = runner_after(rn, ORDER_POLL_MS);
+			lack_follow(rn);
+			turn_review_lock(rn);
 			for (size_t i = 0; i < rn->n_slots; i++)
 				poll_slot(rn, rn->slots[i]);
 		}
@@ -262,16 +266,26 @@ const struct run_entry *runner_start(struct runner *rn, struct run *run, struct 
 	return runner_publish(rn, NULL);
 }
 
+static bool resume(struct runner *rn, struct run_slot *slot, struct err *err)
+{
+	if (!hold_check_journal(err))
+		return false;
+	if (slot->lease == NULL && takeover_is_possible(rn, slot)) {
+		wait_begin(rn, slot, NULL);
+		return true;
+	}
+	if (!hold_take(rn, slot, 0, err))
+		return false;
+	orders_take(rn, slot);
+	return slot->run->mode != RUN_STOPPING ||
+		orders_give(rn, slot, &(struct run_order){ .verb = ORDER_CONTINUE }, 1, err);
+}
+
 bool runner_resume(struct runner *rn, const char *id, struct err *err)
 {
 	struct run_slot *slot = may_operate(rn, err) ? slot_named(rn, id, err) : NULL;
-	bool is_ok = slot != NULL && hold_check_journal(err) && hold_take(rn, slot, err);
+	bool is_ok = slot != NULL && resume(rn, slot, err);
 
-	if (is_ok)
-		orders_poll(rn, slot);
-	if (is_ok && slot->run->mode == RUN_STOPPING)
-		is_ok = orders_give(
-			rn, slot, &(struct run_order){ .verb = ORDER_CONTINUE }, 1, err);
 	runner_publish(rn, NULL);
 	return is_ok;
 }
@@ -279,8 +293,9 @@ bool runner_resume(struct runner *rn, const char *id, struct err *err)
 bool runner_order(struct runner *rn, const char *id, const struct run_order *order, struct err *err)
 {
 	/* The topic may belong to the run, which a takeover reads again. */
-	struct run_order copy = { order->verb, order->rate, mem_strdup_or_null(order->topic),
-		order->partition, order->text };
+	struct run_order copy = *order;
+
+	copy.topic = mem_strdup_or_null(order->topic);
 	struct run_slot *slot = may_operate(rn, err) ? slot_named(rn, id, err) : NULL;
 	bool is_ok = slot != NULL && orders_give(rn, slot, &copy, 1, err);
 
@@ -398,7 +413,7 @@ bool runner_withdraw(struct runner *rn)
 	bool has_withdrawn = false;
 
 	for (size_t i = 0; i < rn->n_slots; i++)
-		has_withdrawn |= orders_withdraw(rn, rn->slots[i]);
+		has_withdrawn |= wait_give_up(rn, rn->slots[i]);
 	runner_publish(rn, NULL);
 	return has_withdrawn;
 }

@@ -13,8 +13,6 @@
 enum { ENDED_LISTED = 5, ENDED_BYTES = 2 * 1024 * 1024 };
 /* Two changes within one tick of the file system's clock give a folder the same stamp. */
 enum { STAMP_TICK_MS = 2000 };
-/* A new process needs a moment to take a run. The rest allows for the clock of another host. */
-enum { HAND_OVER_MS = 15000 };
 
 void folder_open(struct runner *rn, const char *cluster_id)
 {
@@ -150,15 +148,6 @@ void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits)
 		folder_refresh(rn, slot, waits);
 }
 
-bool folder_awaits_process(const struct runner *rn, const struct run_slot *slot)
-{
-	if (!slot_is_open(slot) || slot->holder[0] != '\0')
-		return false;
-	wall_ms at = slot->run->process.handed_over_at;
-
-	return at.ms != 0 && llabs(session_now(rn->op->ss).ms - at.ms) < HAND_OVER_MS;
-}
-
 static void read_names(struct runner *rn)
 {
 	struct strset names = { 0 };
@@ -233,8 +222,6 @@ bool folder_scan(struct runner *rn, bool waits)
 			continue;
 		folder_refresh(rn, slot, waits);
 		is_whole &= slot->io == NULL;
-		rn->has_news |= slot->is_handed_over != folder_awaits_process(rn, slot);
-		slot->is_handed_over = folder_awaits_process(rn, slot);
 	}
 	if (rn->has_news)
 		choose_ended(rn, waits);

@@ -11,23 +11,30 @@ static bool has_file(const struct run_slot *slot)
 	return teamfile_stamp(slot->path).inode != 0;
 }
 
-bool hold_check_journal(struct err *err)
+bool hold_check_journal_file(struct err *err)
 {
 	char path[JOURNAL_PATH_MAX];
+
+	return journal_default_path(path, err) && journal_check(path, err);
+}
+
+bool hold_check_journal(struct err *err)
+{
 	struct err why = { 0 };
 
-	return (journal_default_path(path, &why) && journal_check(path, &why)) ||
+	return hold_check_journal_file(&why) ||
 		err_set(err, ERR_REFUSED, "%s", UNSENT(.event = why.text));
 }
 
-static bool lock(struct runner *rn, struct run_slot *slot, struct err *err)
+static bool lock(struct runner *rn, struct run_slot *slot, long token, struct err *err)
 {
 	struct strset names = { 0 };
 	char path[PATH_MAX];
 
 	if (!folder_make(rn, err) || !teamfile_make_folder(slot_path(slot, NULL, path), err))
 		return false;
-	slot->lease = lease_take(slot_path(slot, "lock", path), false, err);
+	slot_path(slot, "lock", path);
+	slot->lease = token ? lease_take_from(path, token, err) : lease_take(path, false, err);
 	if (slot->lease == NULL)
 		return false;
 	slot->is_stalled = lease_holder(path, slot->holder);
@@ -51,13 +58,15 @@ static void unlock(struct run_slot *slot, bool is_for_good)
 	if (is_for_good)
 		teamfile_remove(slot_path(slot, NULL, path));
 	slot->holder[0] = '\0';
-	slot->is_obeying = false;
+	slot->is_obeying = slot->is_taken_over = false;
+	slot->lack = (struct lack){ 0 };
 }
 
 static void record_process(struct run_slot *slot)
 {
 	struct run *run = slot->run;
 
+	slot->earlier_process = run->process;
 	run->process = (struct run_process){ .name = arena_strdup(run->ar, slot->holder) };
 	slot->saved_gen = run->gen++;
 }
@@ -79,7 +88,7 @@ static struct run_slot *reserve(struct runner *rn, const char *id, struct err *e
 	if (folder_find(rn, id) != NULL)
 		return NULL;
 	slot = folder_add(rn, id, NULL);
-	if (!has_file(slot) && lock(rn, slot, err) && !has_file(slot))
+	if (!has_file(slot) && lock(rn, slot, 0, err) && !has_file(slot))
 		return slot;
 	if (err->code == ERR_REFUSED)
 		err_init(err);
@@ -178,13 +187,13 @@ static bool check_open(const struct run_slot *slot, struct err *err)
 	return slot_is_open(slot) || err_set(err, ERR_USAGE, "run %s has already ended", slot->id);
 }
 
-bool hold_lock_open(struct runner *rn, struct run_slot *slot, struct err *err)
+bool hold_lock_open(struct runner *rn, struct run_slot *slot, long token, struct err *err)
 {
 	struct err why = { 0 };
 
 	if (!check_open(slot, err))
 		return false;
-	if (!lock(rn, slot, &why))
+	if (!lock(rn, slot, token, &why))
 		return why.code != ERR_REFUSED
 			? folder_fail(&why, err)
 			: err_set(err, ERR_REFUSED,
@@ -205,11 +214,11 @@ bool hold_lock_open(struct runner *rn, struct run_slot *slot, struct err *err)
 	return true;
 }
 
-bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
+bool hold_take(struct runner *rn, struct run_slot *slot, long token, struct err *err)
 {
 	if (slot->lease != NULL)
 		return true;
-	if (!hold_lock_open(rn, slot, err))
+	if (!hold_lock_open(rn, slot, token, err))
 		return false;
 	if (!rn->launches)
 		operate_close_intents(rn->op, slot->id);
@@ -241,7 +250,7 @@ void hold_release(struct runner *rn, struct run_slot *slot)
 	if (slot->lease == NULL)
 		return;
 	struct run_process *process = &slot->run->process;
-	bool is_on_purpose = process->failure == NULL && process->handed_over_at.ms == 0;
+	bool is_on_purpose = process->failure == NULL && str_same(process->name, slot->holder);
 
 	if (is_on_purpose && slot_is_open(slot)) {
 		process->name = NULL;
@@ -279,7 +288,7 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 	}
 	unlock(slot, false);
 	/* The whole folder was removed. */
-	if (why.code == ERR_NOT_FOUND && !has_file(slot) && lock(rn, slot, NULL)) {
+	if (why.code == ERR_NOT_FOUND && !has_file(slot) && lock(rn, slot, 0, NULL)) {
 		slot->run->gen++;
 		return true;
 	}

@@ -54,27 +54,34 @@ bool slot_is_launched(const struct run_slot *slot)
 		str_same(slot->holder, lease_name_of(slot->launched_pid, name));
 }
 
+bool slot_goes_on(const struct runner *rn, const struct run_slot *slot)
+{
+	return slot->is_taken_over && launcher_is_open() && !launcher_ends_with_us();
+}
+
 static bool hand_over(struct runner *rn, struct run_slot *slot, struct err *err)
 {
-	struct launch launch = { .is_new = slot->is_new };
+	struct launch launch = { .token = lease_token(slot->lease), .is_new = slot->is_new };
 	struct err why = { 0 };
 	char path[PATH_MAX];
 
 	str_printf(launch.cluster_id, sizeof(launch.cluster_id), "%s", rn->cluster_id);
 	str_printf(launch.run, sizeof(launch.run), "%s", slot_argument(rn, slot));
 	slot->is_new = false;
-	slot->run->process.handed_over_at = session_now(rn->op->ss);
-	slot->run->gen++;
-	hold_release(rn, slot);
-	driver_free(&slot->driver);
+	slot_save_now(rn, slot);
 	slot->launched_pid = launcher_start(&launch, &why);
+	if (slot->launched_pid > 0)
+		hold_drop(rn, slot);
+	else
+		hold_release(rn, slot);
+	driver_free(&slot->driver);
 	if (slot->launched_pid > 0)
 		fd_close(teamfile_create(mark_path(slot, path)));
 	slot->is_unseen |= slot->launched_pid > 0;
 	folder_refresh(rn, slot, true);
 	if (slot->launched_pid > 0)
 		return true;
-	orders_withdraw(rn, slot);
+	wait_give_up(rn, slot);
 	err_init(&slot->refusal);
 	return err_set(err, ERR_IO, "Run %s is saved, but kafops can't start its process: %s.",
 		slot->id, why.text);
@@ -84,11 +91,17 @@ bool runner_hand_over(struct runner *rn, struct err *err)
 {
 	bool is_ok = true;
 
-	if (!rn->launches || !runner_is_busy(rn))
+	if (!runner_is_busy(rn))
 		return true;
-	for (size_t i = 0; i < rn->n_slots; i++)
-		if (rn->slots[i]->lease != NULL)
-			is_ok &= hand_over(rn, rn->slots[i], err);
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		struct run_slot *slot = rn->slots[i];
+
+		if (slot->lease == NULL || !(rn->launches || slot_goes_on(rn, slot)))
+			continue;
+		if (rn->turn.slot == slot)
+			turn_abandon(rn);
+		is_ok &= hand_over(rn, slot, err);
+	}
 	runner_publish(rn, NULL);
 	return is_ok;
 }
@@ -142,7 +155,7 @@ const struct run_entry *runner_adopt(
 	}
 	struct run_slot *slot = slot_named(rn, launch->run, err);
 
-	if (slot == NULL || !hold_lock_open(rn, slot, err))
+	if (slot == NULL || !hold_lock_open(rn, slot, launch->token, err))
 		return NULL;
 	slot->is_new = launch->is_new;
 	rn->adoption = (struct adoption){

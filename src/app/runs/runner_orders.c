@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ORDERS_VERSION = 2, ORDER_PATIENCE_MS = 30000 };
+enum { ORDERS_VERSION = 3 };
 
 static const char *const verbs[] = {
 	[ORDER_THROTTLE] = "throttle",
@@ -47,6 +47,11 @@ static void write_orders(const struct run_order *orders, size_t n, struct strbuf
 			json_put(item, "text", json_text(orders[i].text));
 			version = 2;
 		}
+		if (orders[i].user != NULL) {
+			json_put(item, "user", json_text(orders[i].user));
+			json_put(item, "host", json_text(orders[i].host));
+			version = 3;
+		}
 		json_push(list, item);
 	}
 	json_put(doc, "version", json_integer(version));
@@ -66,6 +71,8 @@ bool orders_read_one(const json_t *item, struct run_order *order, struct err *er
 		!json_need_i64(item, "rate", 0, INT64_MAX, &order->rate, err) ||
 		!json_opt_str(item, "topic", &order->topic, err) ||
 		!json_opt_str(item, "text", &order->text, err) ||
+		!json_opt_str(item, "user", &order->user, err) ||
+		!json_opt_str(item, "host", &order->host, err) ||
 		!json_need_i64(item, "partition", -1, INT32_MAX, &partition, err))
 		return false;
 	order->partition = (int32_t)partition;
@@ -100,6 +107,37 @@ static const char *refusal_path(const char *order_path, char out[PATH_MAX])
 	return out;
 }
 
+/* ---- the journal ---- */
+
+/* `n` orders of one kind have one record. */
+static void note_orders(struct runner *rn, const struct run_slot *slot,
+	const struct record_who *who, const struct run_order *first, size_t n)
+{
+	struct arena *ar = arena_new(0);
+	const char *text = run_order_text(first, ar);
+
+	if (n > 1)
+		text = arena_printf(ar, "%s, and %zu more", text, n - 1);
+	operate_note_order(rn->op, slot->id, who, text);
+	arena_free(&ar);
+}
+
+/* The holder's journal has the requests that follow, so it names the colleague too. */
+static void note_orders_of_other(
+	struct runner *rn, const struct run_slot *slot, const struct run_order *first, size_t n)
+{
+	const struct record_who *own = &rn->op->who;
+	struct record_who who = { .login = first->user,
+		.uid = -1,
+		.host = first->host,
+		.pid = own->pid,
+		.version = own->version };
+
+	if (who.login != NULL &&
+		!(str_same(who.login, own->login) && str_same(who.host, own->host)))
+		note_orders(rn, slot, &who, first, n);
+}
+
 /* ---- the holder ---- */
 
 static bool obey(
@@ -123,8 +161,11 @@ static void obey_file(struct runner *rn, struct run_slot *slot, const char *path
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		struct run_order order = { 0 };
 
-		if (orders_read_one(json_array_get(list, i), &order, &err))
-			obey(rn, slot, &order, &err);
+		if (!orders_read_one(json_array_get(list, i), &order, &err))
+			continue;
+		if (i == 0)
+			note_orders_of_other(rn, slot, &order, json_array_size(list));
+		obey(rn, slot, &order, &err);
 	}
 	json_decref(list);
 	if (!slot_save_now(rn, slot))
@@ -135,7 +176,7 @@ static void obey_file(struct runner *rn, struct run_slot *slot, const char *path
 	teamfile_remove(path);
 }
 
-static void take_orders(struct runner *rn, struct run_slot *slot)
+void orders_take(struct runner *rn, struct run_slot *slot)
 {
 	struct strset names = { 0 };
 	char path[PATH_MAX];
@@ -155,20 +196,20 @@ static void take_orders(struct runner *rn, struct run_slot *slot)
 	strset_fini(&names);
 }
 
-/* After a takeover for an order: the operator hasn't asked for more partitions. */
-static void hold_back(struct runner *rn, struct run_slot *slot)
+void orders_hold_back(struct runner *rn, struct run_slot *slot)
 {
-	if (slot->run->mode == RUN_ACTIVE && slot->run->by_state[PART_WAITING] > 0)
+	struct run *run = slot->run;
+
+	if (run->mode != RUN_ACTIVE)
+		return;
+	/* A new throttle doesn't resume a run that has lost its driver, so its alarm stays. */
+	if (!rn->launches && slot->earlier_process.name != NULL)
+		run->process = slot->earlier_process;
+	if (run->by_state[PART_WAITING] > 0)
 		obey(rn, slot, &(struct run_order){ .verb = ORDER_STOP }, NULL);
 }
 
 /* ---- the sender ---- */
-
-static void renew_patience(const struct runner *rn, struct run_slot *slot)
-{
-	slot->withdraw_at =
-		runner_after(rn, rn->opt->timeout > 0 ? rn->opt->timeout : ORDER_PATIENCE_MS);
-}
 
 static bool send_orders(struct runner *rn, struct run_slot *slot, const struct run_order *orders,
 	size_t n, struct err *err)
@@ -187,7 +228,7 @@ static bool send_orders(struct runner *rn, struct run_slot *slot, const struct r
 	if (!is_ok)
 		return folder_fail(&why, err);
 	*array_push(slot->sent, slot->n_sent, slot->cap_sent) = mem_strdup(path);
-	renew_patience(rn, slot);
+	wait_begin(rn, slot, orders);
 	return true;
 }
 
@@ -197,43 +238,70 @@ static bool needs_its_driver(const struct run_order *order)
 	return order->verb == ORDER_CONTINUE || order->verb == ORDER_SAME_TOPICS;
 }
 
-bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_order *orders, size_t n,
-	struct err *err)
+static bool obey_own(struct runner *rn, struct run_slot *slot, const struct run_order *orders,
+	size_t n, bool is_new_hold, struct err *err)
 {
-	bool takes_over = slot->lease == NULL;
-	struct err why = { 0 };
 	size_t n_taken = 0;
 
-	err_init(&slot->refusal);
-	slot->is_withdrawn = false;
-	rn->has_news = true;
-	if (slot->holder[0] == '\0' && !hold_check_journal(err))
-		return false;
-	if (!hold_take(rn, slot, &why))
-		return why.code == ERR_REFUSED ? send_orders(rn, slot, orders, n, err)
-					       : err_copy(err, &why);
-	if (!lease_renew(slot->lease, err))
-		return false;
-	if (rn->launches && (needs_its_driver(&orders[0]) || slot->n_sent > 0))
-		return send_orders(rn, slot, orders, n, err);
-	take_orders(rn, slot); /* they are older */
+	orders_take(rn, slot); /* they are older */
 	for (size_t i = 0; i < n; i++)
 		n_taken += obey(rn, slot, &orders[i], err);
-	if (takes_over && n_taken == 0) {
+	if (is_new_hold && n_taken == 0) {
 		hold_drop(rn, slot);
 		return false;
 	}
-	if (takes_over && orders[0].verb != ORDER_CONTINUE)
-		hold_back(rn, slot);
+	if (is_new_hold && orders[0].verb != ORDER_CONTINUE)
+		orders_hold_back(rn, slot);
 	/* A process that already drives the run shows the failure, and retries with each turn. */
-	if (slot_save_now(rn, slot) || !takes_over)
-		return n_taken == n;
-	err_set(err, ERR_IO, "%s. Fix the runs folder, and try again", slot->error.text);
-	hold_drop(rn, slot);
-	return false;
+	if (!slot_save_now(rn, slot) && is_new_hold) {
+		err_set(err, ERR_IO, "%s. Fix the runs folder, and try again", slot->error.text);
+		hold_drop(rn, slot);
+		return false;
+	}
+	if (rn->launches)
+		wait_begin(rn, slot, orders);
+	return n_taken == n;
 }
 
-static void take_answers(struct runner *rn, struct run_slot *slot)
+/* An older holder refuses an order that names its user. */
+static void sign(
+	const struct runner *rn, const struct run_slot *slot, struct run_order *orders, size_t n)
+{
+	char path[PATH_MAX];
+
+	if (orders[0].is_automatic || lease_token_at(slot_path(slot, "lock", path)) == 0)
+		return;
+	for (size_t i = 0; i < n; i++) {
+		orders[i].user = rn->op->who.login ? rn->op->who.login : "an unknown user";
+		orders[i].host = rn->op->who.host;
+	}
+}
+
+bool orders_give(struct runner *rn, struct run_slot *slot, struct run_order *orders, size_t n,
+	struct err *err)
+{
+	bool is_new_hold = slot->lease == NULL;
+	struct err why = { 0 };
+
+	err_init(&slot->refusal);
+	rn->has_news = true;
+	if (slot->holder[0] == '\0' && !hold_check_journal(err))
+		return false;
+	if (!hold_take(rn, slot, 0, &why) && why.code != ERR_REFUSED)
+		return err_copy(err, &why);
+	if (slot->lease != NULL && !lease_renew(slot->lease, err))
+		return false;
+	sign(rn, slot, orders, n);
+	if (!orders[0].is_automatic)
+		note_orders(rn, slot, &rn->op->who, orders, n);
+	bool awaits_process = rn->launches && (needs_its_driver(orders) || slot->n_sent > 0);
+
+	if (slot->lease == NULL || awaits_process)
+		return send_orders(rn, slot, orders, n, err);
+	return obey_own(rn, slot, orders, n, is_new_hold, err);
+}
+
+void orders_take_answers(struct runner *rn, struct run_slot *slot)
 {
 	char path[PATH_MAX];
 
@@ -249,21 +317,6 @@ static void take_answers(struct runner *rn, struct run_slot *slot)
 	}
 }
 
-/* The holder has exited without taking our orders. */
-static void take_over(struct runner *rn, struct run_slot *slot)
-{
-	struct err why = { 0 };
-
-	if (hold_take(rn, slot, &why)) {
-		hold_back(rn, slot);
-		take_orders(rn, slot);
-	} else if (why.code != ERR_REFUSED) {
-		for (size_t i = 0; i < slot->n_sent; i++)
-			teamfile_remove(slot->sent[i]);
-		slot->refusal = why;
-	}
-}
-
 /* The latest first: the holder takes them in order, and may have begun. */
 bool orders_withdraw(struct runner *rn, struct run_slot *slot)
 {
@@ -271,31 +324,6 @@ bool orders_withdraw(struct runner *rn, struct run_slot *slot)
 
 	while (slot->n_sent > 0 && teamfile_withdraw(slot->sent[slot->n_sent - 1]))
 		mem_free(&slot->sent[--slot->n_sent]);
-	if (slot->n_sent == n_before)
-		return false;
-	err_set(&slot->refusal, ERR_TIMEOUT,
-		"The request is withdrawn, because %s didn't take it. Continue or end that "
-		"process, and try again.",
-		slot->holder[0] != '\0' ? slot->holder : "the run's process");
-	slot->is_withdrawn = rn->has_news = true;
-	return true;
-}
-
-void orders_poll(struct runner *rn, struct run_slot *slot)
-{
-	take_orders(rn, slot);
-	if (slot->n_sent == 0)
-		return;
-	take_answers(rn, slot);
-	if (slot->posted_texts != NULL && slot->posted.is_reading && !slot->is_stalled)
-		renew_patience(rn, slot);
-	bool is_late = runner_until(rn, slot->withdraw_at) == 0;
-	/* A process that keeps ending before it takes the order must not be started forever. */
-	bool may_take_over = !is_late || !rn->launches;
-
-	if (slot->n_sent > 0 && slot->holder[0] == '\0' && may_take_over)
-		take_over(rn, slot);
-	else if (is_late)
-		orders_withdraw(rn, slot);
-	folder_refresh(rn, slot, slot->n_sent == 0);
+	rn->has_news |= slot->n_sent < n_before;
+	return slot->n_sent < n_before;
 }

@@ -18,6 +18,24 @@ enum { RUNNER_SETTLE_MS = 100 };
 
 #define REPORT_SUFFIX ".report.txt"
 
+/* What keeps this process from acting. */
+struct lack {
+	struct err why; /* a predicate: "can't reach any broker: ..." */
+	mono_ms since;  /* {0}: it has ended */
+	mono_ms seen;
+};
+
+/* This process waits until the run's holder has carried out its orders, or until it takes over. */
+struct holder_wait {
+	bool is_on;
+	bool wants_run;       /* to resume it, so only a takeover ends the wait */
+	bool needs_throttles; /* a takeover would have to change some */
+	bool is_unreported;   /* the holder is an older kafops, which only saves the order */
+	bool has_taken_run;   /* once is enough, also if the next process fails in the same way */
+	mono_ms until, rights_asked;
+	struct err obstacle; /* why this process can't take over */
+};
+
 /* A run file, and what this process does with it. */
 struct run_slot {
 	char *id, *path, *report_path;
@@ -29,7 +47,6 @@ struct run_slot {
 	struct err error;
 	char holder[LEASE_HOLDER_MAX]; /* "": none */
 	bool is_stalled;               /* the holder */
-	bool is_handed_over;           /* at the last scan */
 	bool has_requested_journal, has_settled_journal;
 
 	struct lease *lease;   /* NULL: this process doesn't drive the run */
@@ -41,11 +58,15 @@ struct run_slot {
 
 	char **sent; /* paths of our orders that the holder hasn't taken */
 	size_t n_sent, cap_sent;
-	mono_ms withdraw_at;
-	bool is_withdrawn;
-	bool is_obeying; /* our own driver has taken an order, and still has requests to send */
-	bool is_leaving; /* after runner_stop: the driver still sets its last throttle */
+	struct run_process earlier_process; /* of the run, when this process took it */
+	struct holder_wait wait;
+	struct lack lack;   /* of its requests and saves */
+	bool is_forbidden;  /* its last request that reached a broker */
+	bool is_taken_over; /* from a live process, so the run must go on */
+	bool is_obeying;    /* our own driver has taken an order, and still has requests to send */
+	bool is_leaving;    /* after runner_stop: the driver still sets its last throttle */
 	struct err refusal;
+	bool is_only_saved; /* with a refusal of ERR_TIMEOUT: the order isn't withdrawn */
 
 	char *notice; /* of the lease, as last posted or read; may be NULL */
 	struct driver_status posted;
@@ -72,7 +93,8 @@ struct run_turn {
 	struct command *cm;    /* until the gate takes it */
 	bool is_leaving;       /* the slot was so when its driver made `cm` */
 	mono_ms waiting_since; /* for the lease */
-	mono_ms next;          /* no turn begins before */
+	mono_ms sent_at;
+	mono_ms next;    /* no turn begins before */
 	mono_ms settled; /* by then our facts show what other runs did, as far as we can tell */
 };
 
@@ -99,6 +121,7 @@ struct runner {
 	bool has_news, is_stopped;
 	bool launches; /* other processes drive the runs */
 	struct adoption adoption;
+	struct lack lack; /* of the connections to the cluster */
 };
 
 static inline mono_ms runner_after(const struct runner *rn, dur_ms wait)
@@ -160,8 +183,6 @@ struct run_slot *folder_find(const struct runner *rn, const char *id);
 struct run_slot *folder_add(struct runner *rn, const char *id, const char *path);
 void folder_remove(struct runner *rn, struct run_slot *slot);
 void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits);
-/* The run has no holder, but its new process may still be starting. */
-bool folder_awaits_process(const struct runner *rn, const struct run_slot *slot);
 
 /* runner_list.c. Rebuilds the list. Returns the entry of `wanted`, which may be NULL. */
 const struct run_entry *runner_publish(struct runner *rn, const struct run_slot *wanted);
@@ -175,10 +196,12 @@ struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err
 struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err);
 /* ERR_REFUSED: the journal takes no record, so no request could be sent. */
 bool hold_check_journal(struct err *err);
-/* ERR_REFUSED: another process holds the run. */
-bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err);
+/* The same, with only the cause as the text. */
+bool hold_check_journal_file(struct err *err);
+/* ERR_REFUSED: another process holds the run. With its `token`, it loses the run; 0: none. */
+bool hold_take(struct runner *rn, struct run_slot *slot, long token, struct err *err);
 /* The same for a slot without a lease, and without closing the run's intents in the journal. */
-bool hold_lock_open(struct runner *rn, struct run_slot *slot, struct err *err);
+bool hold_lock_open(struct runner *rn, struct run_slot *slot, long token, struct err *err);
 /* Not during the slot's turn. */
 void hold_release(struct runner *rn, struct run_slot *slot);
 /* Like hold_release, but forgets what isn't saved. */
@@ -191,18 +214,47 @@ struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot);
 bool turn_may_send(void *ctx, struct err *err);
 void turn_update(struct runner *rn, const struct changes *ch);
 dur_ms turn_wait(const struct runner *rn);
+/* Keeps the folder's lock during a long request, unless this process is cut off. */
+void turn_review_lock(struct runner *rn);
 /* Closes the gate, and ends the turn in progress. */
 void turn_abandon(struct runner *rn);
 
 /* runner_orders.c. Like runner_order, for several orders. One refusal doesn't stop the others. */
-bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_order *orders, size_t n,
+bool orders_give(struct runner *rn, struct run_slot *slot, struct run_order *orders, size_t n,
 	struct err *err);
-/* Takes the orders of other processes, and their answers to ours. */
-void orders_poll(struct runner *rn, struct run_slot *slot);
+/* Takes the orders of other processes. */
+void orders_take(struct runner *rn, struct run_slot *slot);
+/* After taking a run that no process drove: the operator hasn't asked for more partitions. */
+void orders_hold_back(struct runner *rn, struct run_slot *slot);
+/* Takes the holder's answers to our orders. */
+void orders_take_answers(struct runner *rn, struct run_slot *slot);
+/* False: there was none to withdraw. */
 bool orders_withdraw(struct runner *rn, struct run_slot *slot);
 /* A new reference to the list of orders, or NULL. */
 json_t *orders_read_file(const char *path, struct err *err);
 bool orders_read_one(const json_t *item, struct run_order *order, struct err *err);
+
+/* runner_wait.c. Begins to wait for the holder. Without an order, this process wants the run. */
+void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order *order);
+void wait_follow(struct runner *rn, struct run_slot *slot);
+/* Sets slot->refusal. True: an order is withdrawn. */
+bool wait_give_up(struct runner *rn, struct run_slot *slot);
+
+/* runner_takeover.c. The holder can't act, and accepts a takeover. */
+bool takeover_is_possible(const struct runner *rn, const struct run_slot *slot);
+/* False: the holder keeps its run. If it shouldn't, slot->wait.obstacle says why. */
+bool takeover_try(struct runner *rn, struct run_slot *slot);
+
+/* runner_lack.c */
+void lack_follow(struct runner *rn);
+void lack_take_outcome(
+	struct runner *rn, struct run_slot *slot, const struct command *cm, const char *refusal);
+/* NULL unless it has lasted, so that another process may take over. */
+const struct lack *lack_of_driver(const struct runner *rn, const struct run_slot *slot);
+bool lack_has_unreachable_broker(const struct runner *rn);
+bool lack_is_alarming(const struct runner *rn, const struct lack *lack);
+/* False: this process couldn't drive a run now. */
+bool lack_check_own(const struct runner *rn, struct err *err);
 
 /* runner_status.c */
 void status_post(const struct runner *rn, struct run_slot *slot);
@@ -211,6 +263,8 @@ void status_forget(struct run_slot *slot);
 
 /* runner_launch.c. True: the holder is a process that we have started. */
 bool slot_is_launched(const struct run_slot *slot);
+/* This batch command has taken the run over, and will hand it to a new process. */
+bool slot_goes_on(const struct runner *rn, const struct run_slot *slot);
 void launch_refresh_mark(struct run_slot *slot);
 void launch_follow_reading(struct runner *rn);
 

@@ -9,6 +9,7 @@ enum {
 	POLL_MS = 5,       /* for a thread, or for the folder's lock */
 	GAP_MS = 20,       /* after a turn: other processes get the lock, and facts accumulate */
 	STEP_MS = 1000,    /* without new facts, and after a failure */
+	HOLD_MS = 2000,    /* that a process which is cut off keeps the folder's lock */
 	PATIENCE_MS = 5000 /* then the operator learns who has the folder's lock */
 };
 
@@ -84,19 +85,49 @@ static void report(struct runner *rn, struct run_slot *slot, const struct err *e
 	slot->error = *err;
 }
 
+/* A stalled holder checks the lock before its next request, so it can lose the lock at once. */
+static struct lease *lock_folder(const struct runner *rn, struct err *err)
+{
+	char path[PATH_MAX], holder[LEASE_HOLDER_MAX];
+
+	str_printf(path, sizeof(path), "%s/.lock", rn->folder);
+	struct lease *lease = lease_take(path, true, err);
+
+	if (lease != NULL || err->code != ERR_REFUSED)
+		return lease;
+	long token = lease_token_at(path);
+
+	if (token == 0 || !lease_holder(path, holder))
+		return NULL;
+	return lease_take_from(path, token, NULL);
+}
+
+void turn_review_lock(struct runner *rn)
+{
+	struct run_turn *turn = &rn->turn;
+
+	if (turn->lease == NULL || turn->stage != TURN_SENDING ||
+		turn->sent_at.ms > runner_after(rn, -HOLD_MS).ms)
+		return;
+	if (lack_of_driver(rn, turn->slot) == NULL) {
+		lease_renew(turn->lease, NULL);
+		return;
+	}
+	gate_stop_because(rn->op->run_gate, "this process can't reach the cluster");
+	lease_release(&turn->lease);
+}
+
 static void begin_turn(struct runner *rn, struct run_slot *slot)
 {
 	struct run_turn *turn = &rn->turn;
 	struct err err = { 0 };
-	char path[PATH_MAX];
 	bool is_stuck;
 
 	if (!hold_renew(rn, slot)) {
 		slot->not_before = runner_after(rn, STEP_MS);
 		return;
 	}
-	str_printf(path, sizeof(path), "%s/.lock", rn->folder);
-	turn->lease = lease_take(path, true, &err);
+	turn->lease = lock_folder(rn, &err);
 	if (turn->lease != NULL) {
 		turn->slot = slot;
 		turn->stage = TURN_READING;
@@ -132,6 +163,7 @@ static void end_command(
 	bool is_throttle = command_has_settings(cm);
 
 	driver_sent(slot->driver, &fa, cm, journal_id, refusal);
+	lack_take_outcome(rn, slot, cm, refusal);
 	/* The next turn may be that of another run of this process. */
 	if (fa.n_others > 0 && is_throttle)
 		rn->turn.settled = runner_after(rn, RUNNER_SETTLE_MS);
@@ -140,13 +172,21 @@ static void end_command(
 	end_turn(rn, refusal != NULL ? STEP_MS : 0);
 }
 
+/* A run that goes on may never be settled. */
+static bool has_obeyed(const struct run_slot *slot)
+{
+	bool is_in_force = !slot->run->has_open_order;
+
+	return driver_status(slot->driver)->is_settled || (slot->is_taken_over && is_in_force);
+}
+
 static void step(struct runner *rn, struct run_slot *slot)
 {
 	struct run_facts fa;
 
 	if (!folder_scan(rn, false) || runner_until(rn, rn->turn.settled) > 0)
 		return;
-	orders_poll(rn, slot);
+	orders_take(rn, slot);
 	rn->turn.stage = TURN_SAVING;
 	rn->has_news = true;
 	/* After a failed save, only the save is retried. */
@@ -156,7 +196,7 @@ static void step(struct runner *rn, struct run_slot *slot)
 		if (rn->error.code == ERR_NONE) {
 			rn->turn.cm = driver_step(slot->driver, &fa);
 			rn->turn.is_leaving = slot->is_leaving;
-			slot->is_obeying &= !driver_status(slot->driver)->is_settled;
+			slot->is_obeying &= !has_obeyed(slot);
 			slot->is_leaving &= !driver_status(slot->driver)->is_settled;
 		}
 		slot->next_step = runner_after(rn, STEP_MS);
@@ -168,13 +208,17 @@ static void step(struct runner *rn, struct run_slot *slot)
 static void hand_to_gate(struct runner *rn, const struct run_slot *slot)
 {
 	struct run_turn *turn = &rn->turn;
+	char path[PATH_MAX];
 
 	if (!command_has_settings(turn->cm))
 		lease_release(&turn->lease);
 	turn->cm->run = arena_strdup(turn->cm->text, slot->id);
+	turn->cm->lease.path = arena_strdup(turn->cm->text, slot_path(slot, "lock", path));
+	turn->cm->lease.token = lease_token(slot->lease);
 	gate_begin(rn->op->run_gate, turn->cm);
 	turn->cm = NULL;
 	turn->stage = TURN_SENDING;
+	turn->sent_at = runner_after(rn, 0);
 	if (gate_accept(rn->op->run_gate) == GATE_OK)
 		gate_confirm(rn->op->run_gate, NULL, NULL);
 }

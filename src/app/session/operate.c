@@ -7,6 +7,7 @@
 #include "app/audit.h"
 #include "app/session/session.h"
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "core/change/rescue.h"
 #include "core/cluster/outcome.h"
 #include "io/files/journal.h"
@@ -139,6 +140,32 @@ void operate_open_run_gate(
 	op->run_may_send = may_send;
 	op->run_ctx = ctx;
 	op->run_gate = gate_new(&gate);
+}
+
+void operate_note_order(
+	struct operate *op, const char *run, const struct record_who *who, const char *text)
+{
+	const struct cluster *cl = session_cluster(op->ss);
+	wall_ms now = session_now(op->ss);
+	uint64_t id = (uint64_t)now.ms << 20 | ((op->gate_options.seed ^ 1 << 18) & 0xfffff);
+
+	op->last_note_id = MAX(id, op->last_note_id + 1);
+	struct record note = { .id = op->last_note_id,
+		.at = now,
+		.phase = RECORD_NOTE,
+		.is_format_2 = true,
+		.who = *who,
+		.cluster_id = cl->cluster_id,
+		.zookeeper = op->gate_options.zookeeper,
+		.mode = "operate",
+		.command = "steer-run",
+		.danger = DANGER_REVERSIBLE,
+		.effect = text,
+		.run = run,
+		.broker = BROKER_NONE,
+		.controller_epoch = -1 };
+
+	write_record(op, &note, NULL);
 }
 
 static void close_intent(struct operate *op, const struct record *intent, const char *text)

@@ -72,6 +72,8 @@ void reassign_leave(struct reassign *re, const struct run_entry *entry);
 /* Says what is left of each run that no process drives, and how to finish it. */
 void reassign_note_open_runs(struct reassign *re);
 int reassign_status(const struct run *run, enum driver_phase phase);
+/* Names the process that drives the run from now on. */
+void reassign_note_process(struct reassign *re, const struct run_entry *entry);
 /* Drives a run to its end, or with --detach hands it over, and makes the answer. */
 int reassign_follow(struct reassign *re, const char *id);
 

@@ -44,7 +44,8 @@ static void protect_disks(struct detached *de)
 	if (mono_since(now, de->full_since) < FULL_DIR_PATIENCE_MS)
 		return;
 	de->full_since = now;
-	runner_order(de->runner, de->id, &(struct run_order){ .verb = ORDER_CANCEL_FULL }, NULL);
+	runner_order(de->runner, de->id,
+		&(struct run_order){ .verb = ORDER_CANCEL_FULL, .is_automatic = true }, NULL);
 }
 
 /* False: a signal has come, or the cluster is lost. */
@@ -57,13 +58,22 @@ static bool follow(struct detached *de)
 			return false;
 		mono_ms now = session_mono(job->world.ss);
 
-		if (is_connected(job->cl))
+		if (is_connected(job->cl) && !runner_connection_error(de->runner))
 			de->connected_at = now;
 		if (mono_since(now, de->connected_at) >= LOST_MS)
 			return false;
 		protect_disks(de);
 	}
 	return true;
+}
+
+static const char *cause_of_loss(const struct detached *de)
+{
+	const char *error = cluster_connect_error(de->job.cl);
+
+	if (!error)
+		error = runner_connection_error(de->runner);
+	return error ? error : "check the network and the login";
 }
 
 static void end_early(struct detached *de)
@@ -79,9 +89,8 @@ static void end_early(struct detached *de)
 	const char *throttle = has_driven ? run_left_throttle_text(entry, de->ar) : NULL;
 
 	if (!exit_signal()) {
-		const char *error = cluster_connect_error(de->job.cl);
-		const char *why = arena_printf(de->ar, "No connection for %s: %s.",
-			UNITS_DUR(LOST_MS), error ? error : "check the network and the login");
+		const char *why = arena_printf(
+			de->ar, "No connection for %s: %s.", UNITS_DUR(LOST_MS), cause_of_loss(de));
 
 		runner_give_up(de->runner, why);
 		runner_note(de->runner, SEVERITY_WARNING,

@@ -157,7 +157,7 @@ static void draw_bar(struct follower *fo)
 /* Paused copies still grow, and a batch command can't ask the operator. */
 static void protect_disks(struct follower *fo)
 {
-	static const struct run_order cancel = { .verb = ORDER_CANCEL_FULL };
+	static const struct run_order cancel = { .verb = ORDER_CANCEL_FULL, .is_automatic = true };
 	const struct run_list *list = runner_list(fo->re->runner);
 
 	for (size_t i = 0; i < list->n; i++) {
@@ -385,7 +385,13 @@ static bool awaits_orders(const struct reassign *re, const char *id)
 {
 	const struct run_entry *entry = run_entry_named(runner_list(re->runner), id);
 
-	return entry && entry->has_orders && entry->held == HELD_BY_US;
+	return entry && entry->awaits_effect && entry->held == HELD_BY_US;
+}
+
+void reassign_note_process(struct reassign *re, const struct run_entry *entry)
+{
+	batch_note(re->job, "Run %s %s in %s.", entry->id,
+		entry->run->mode == RUN_PAUSED ? "stays paused" : "continues", entry->holder);
 }
 
 static const char *wait_command(struct reassign *re, const struct run_entry *entry)
@@ -413,7 +419,7 @@ static int detach(struct reassign *re, const char *id)
 	if (!is_driven || entry->refusal)
 		warn_aloud(re, is_driven ? entry->refusal : err.text);
 	if (entry->holder) {
-		batch_note(re->job, "Run %s continues in %s.", id, entry->holder);
+		reassign_note_process(re, entry);
 		batch_note(
 			re->job, "To watch it: %s", reassign_other_command(re, "reassign --runs"));
 		batch_note(re->job, "To wait for its result: %s", wait_command(re, entry));

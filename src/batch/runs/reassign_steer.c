@@ -6,7 +6,6 @@
 #include "core/run/part.h"
 #include "core/run/unmet.h"
 #include "core/throttles/lag_limit.h"
-#include "core/throttles/throttle_advice.h"
 #include "core/throttles/throttle_effect.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
@@ -79,28 +78,11 @@ static void note_timetable(struct reassign *re, const struct run *run)
 
 static void note_orders(struct reassign *re, const struct run *run)
 {
-	static const char *const verbs[] = { [ORDER_THROTTLE] = "set the throttle to ",
-		[ORDER_DIR_THROTTLE] = "set the log-dir throttle to ",
-		[ORDER_PAUSE] = "pause the run",
-		[ORDER_CONTINUE] = "resume the run",
-		[ORDER_STOP] = "stop after the partitions that are moving",
-		[ORDER_CLOSE] = "close the run",
-		[ORDER_SAME_TOPICS] = "confirm that the topics were not recreated",
-		[ORDER_TIMETABLE] = "set the timetable to ",
-		[ORDER_GIVE_WAY] = "give way to " };
 	struct order_list orders = orders_of(re->opt);
 
-	for (size_t i = 0; i < orders.n; i++) {
-		const struct run_order *order = &orders.v[i];
-		const char *rate =
-			order->verb <= ORDER_DIR_THROTTLE || order->verb >= ORDER_TIMETABLE ? "none"
-											    : "";
-
-		if (order->rate > 0 || order->text)
-			rate = order->text ? order->text : throttle_rate_text(order->rate, re->ar);
-		batch_note(re->job, "%s %s%s.", re->opt->execute ? "Accepted:" : "This would",
-			verbs[order->verb], rate);
-	}
+	for (size_t i = 0; i < orders.n; i++)
+		batch_note(re->job, "%s %s.", re->opt->execute ? "In force:" : "This would",
+			run_order_text(&orders.v[i], re->ar));
 	const char *reading = lag_limit_reading(re->opt->plan.give_way, re->ar);
 
 	if (reading)
@@ -210,10 +192,52 @@ static int preview_resume(struct reassign *re, const struct run_entry *entry, co
 	return show_dry_run(re, entry->run, "resume the run");
 }
 
+static bool is_late(const struct reassign *re)
+{
+	return mono_since(re->job->mono, re->begun) >= re->opt->timeout;
+}
+
+static bool has_orders(const struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+
+	for (size_t i = 0; i < list->n; i++)
+		if (list->v[i].has_orders || list->v[i].awaits_effect)
+			return true;
+	return false;
+}
+
+static bool has_taken_over(const struct reassign *re)
+{
+	return runner_is_busy(re->runner) || !has_orders(re);
+}
+
+/* The first call of runner_resume may only begin a takeover. */
+static int resume(struct reassign *re, const char *id)
+{
+	struct err err = { 0 };
+
+	if (!runner_resume(re->runner, id, &err))
+		return reassign_fail(re, &err);
+	if (!runner_is_busy(re->runner)) {
+		int status = reassign_wait(re, has_taken_over);
+		const struct run_entry *entry = run_entry_named(runner_list(re->runner), id);
+
+		if (status != EXIT_DONE)
+			return status;
+		if (entry && entry->refusal)
+			return reassign_refuse(re, "the run has a driver. %s", entry->refusal);
+		if (!runner_resume(re->runner, id, &err))
+			return reassign_fail(re, &err);
+	}
+	if (!give_orders(re, id, &err))
+		return reassign_fail(re, &err);
+	return reassign_follow(re, id);
+}
+
 int reassign_resume(struct reassign *re)
 {
 	const struct run_entry *entry = reassign_find(re, re->opt->run);
-	struct err err = { 0 };
 	const char *id;
 
 	if (!entry)
@@ -225,32 +249,12 @@ int reassign_resume(struct reassign *re)
 		reassign_warn_unmet(re, entry->run);
 		return reassign_status(entry->run, DRIVER_ENDED);
 	}
-	if (entry->is_stalled)
-		return reassign_refuse(
-			re, "run %s is stalled. %s", id, run_stalled_text(entry, re->ar));
-	if (entry->held == HELD_BY_OTHER)
+	if (entry->held == HELD_BY_OTHER && !run_entry_is_unable(entry))
 		return reassign_refuse(re, "%s drives run %s. To steer the run, use --control.",
 			entry->holder, id);
 	if (!re->opt->execute)
 		return preview_resume(re, entry, id);
-	if (!runner_resume(re->runner, id, &err) || !give_orders(re, id, &err))
-		return reassign_fail(re, &err);
-	return reassign_follow(re, id);
-}
-
-static bool is_late(const struct reassign *re)
-{
-	return mono_since(re->job->mono, re->begun) >= re->opt->timeout;
-}
-
-static bool has_orders(const struct reassign *re)
-{
-	const struct run_list *list = runner_list(re->runner);
-
-	for (size_t i = 0; i < list->n; i++)
-		if (list->v[i].has_orders)
-			return true;
-	return false;
+	return resume(re, id);
 }
 
 static bool is_carried_out(const struct reassign *re)
@@ -258,61 +262,98 @@ static bool is_carried_out(const struct reassign *re)
 	return is_late(re) || (!has_orders(re) && !runner_is_sending(re->runner));
 }
 
+/* This process drives a run, and no other process will after its exit. */
+static bool is_last_driver(const struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+
+	for (size_t i = 0; i < list->n; i++)
+		if (list->v[i].held == HELD_BY_US && !list->v[i].goes_on)
+			return true;
+	return false;
+}
+
 static bool is_closed(const struct reassign *re)
 {
-	return is_late(re) || (is_carried_out(re) && !runner_is_busy(re->runner));
+	return is_late(re) || (is_carried_out(re) && !is_last_driver(re));
+}
+
+/* For a run that this process has driven. */
+static int status_of_own(struct reassign *re, const struct run_entry *entry)
+{
+	const struct driver_status *status = entry->status;
+
+	if (entry->error)
+		batch_warn(re->job, "%s", entry->error);
+	if (entry->has_orders && status->blocker) {
+		batch_warn(re->job, "Run %s has saved the request, but can't carry it out. %s",
+			entry->id, status->blocker);
+		return EXIT_SOME_FAILED;
+	}
+	if (entry->error || status->phase == DRIVER_LEFT_OPEN)
+		return EXIT_SOME_FAILED;
+	if (re->opt->value[OPT_CONTROL] && !re->opt->closes && status->lacks_throttle) {
+		batch_warn(re->job,
+			"kafops couldn't change all throttles, so some copies continue at their "
+			"previous rate. Fix the cause, and repeat this command.");
+		return EXIT_SOME_FAILED;
+	}
+	if (!entry->has_orders)
+		return EXIT_DONE;
+	batch_warn(re->job, "Run %s has saved the request, but it isn't in force yet. To check: %s",
+		entry->id, reassign_other_command(re, "reassign --runs"));
+	return EXIT_IN_PROGRESS;
+}
+
+static int status_of_refusal(struct reassign *re, const struct run_entry *entry)
+{
+	if (!entry->refusal)
+		return EXIT_DONE;
+	batch_warn(re->job, "%s", entry->refusal);
+	if (entry->is_stalled)
+		batch_warn(re->job, RUN_STALLED_ADVICE);
+	return entry->is_withdrawn || entry->is_only_saved ? EXIT_IN_PROGRESS : EXIT_REFUSED;
+}
+
+/* Starts a process for each run that this command has taken over. */
+static bool hand_over(struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+	struct err err = { 0 };
+
+	if (!runner_hand_over(re->runner, &err)) {
+		batch_warn(re->job, "%s", err.text);
+		return false;
+	}
+	for (size_t i = 0; i < list->n; i++)
+		if (list->v[i].held == HELD_BY_US && !list->v[i].status)
+			reassign_note_process(re, &list->v[i]);
+	return true;
 }
 
 /* Reports on each run that got an order. `status` is that of the wait. */
 static int end_orders(struct reassign *re, int status)
 {
 	const struct run_list *list = runner_list(re->runner);
-	int worst = runner_is_sending(re->runner) ? EXIT_IN_PROGRESS : EXIT_DONE;
+	bool is_sending = runner_is_sending(re->runner) && is_last_driver(re);
+	int worst = is_sending ? EXIT_IN_PROGRESS : EXIT_DONE;
 
 	loop_leave_runs(&re->job->world);
 	runner_withdraw(re->runner);
 	for (size_t i = 0; i < list->n; i++) {
 		const struct run_entry *entry = &list->v[i];
+		int of_run = status_of_refusal(re, entry);
 
-		if (entry->has_orders && entry->status && entry->status->blocker) {
-			batch_warn(re->job,
-				"Run %s has saved the request, but can't carry it out. %s",
-				entry->id, entry->status->blocker);
-			worst = EXIT_SOME_FAILED;
-		} else if (entry->has_orders) {
-			batch_warn(re->job,
-				"Run %s has the request, but hasn't carried it out yet. To check: "
-				"%s",
-				entry->id, reassign_other_command(re, "reassign --runs"));
-			worst = EXIT_IN_PROGRESS;
-		} else if (entry->refusal) {
-			batch_warn(re->job, "%s", entry->refusal);
-			worst = entry->is_withdrawn ? EXIT_IN_PROGRESS : EXIT_REFUSED;
-		}
-		if (entry->is_stalled && entry->refusal)
-			batch_warn(re->job, "%s", run_stalled_text(entry, re->ar));
-		if (!entry->status || !entry->run)
-			continue;
-		if (entry->error)
-			batch_warn(re->job, "%s", entry->error);
-		if (entry->error || entry->status->phase == DRIVER_LEFT_OPEN)
-			worst = EXIT_SOME_FAILED;
-		reassign_leave(re, entry);
+		if (of_run == EXIT_DONE && entry->status && entry->run)
+			of_run = status_of_own(re, entry);
+		if (of_run != EXIT_DONE)
+			worst = of_run;
+		if (entry->status && entry->run && !entry->goes_on)
+			reassign_leave(re, entry);
 	}
+	if (!hand_over(re))
+		worst = EXIT_SOME_FAILED;
 	return status != EXIT_DONE ? status : worst;
-}
-
-/* Known only if this process has carried out the orders itself. */
-static int check_throttles(struct reassign *re, const char *id)
-{
-	const struct run_entry *entry = runner_find(re->runner, id, NULL);
-
-	if (!entry || !entry->status || !entry->status->lacks_throttle)
-		return EXIT_DONE;
-	batch_warn(re->job,
-		"kafops couldn't change all throttles, so some copies continue at their previous "
-		"rate. Fix the cause, and repeat this command.");
-	return EXIT_SOME_FAILED;
 }
 
 int reassign_control(struct reassign *re)
@@ -341,8 +382,6 @@ int reassign_control(struct reassign *re)
 	if (re->opt->stops && runner_is_busy(re->runner))
 		return reassign_follow(re, id);
 	status = end_orders(re, reassign_wait(re, re->opt->closes ? is_closed : is_carried_out));
-	if (status == EXIT_DONE && !re->opt->closes)
-		status = check_throttles(re, id);
 	entry = reassign_find(re, id);
 	if (entry && status == EXIT_DONE)
 		note_orders(re, entry->run);
@@ -385,7 +424,7 @@ static bool has_refused_cancel(const struct reassign *re)
 /* A move that continues may take hours, so the operator learns of the refusal at once. */
 static bool is_cancelled(const struct reassign *re)
 {
-	if (runner_is_busy(re->runner) && !has_refused_cancel(re))
+	if (is_last_driver(re) && !has_refused_cancel(re))
 		return false;
 	for (size_t i = 0; i < re->n_rows; i++) {
 		const struct run_part *part = part_of(re, &re->rows[i]);

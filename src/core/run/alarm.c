@@ -43,8 +43,6 @@ static struct run_alarm alarm_of_lost_process(const struct run_process *process,
 		alarm.cause = "driver-gave-up";
 		alarm.detail = arena_printf(
 			ar, "The driver, %s, gave up. %s", process->name, process->failure);
-	} else if (process->handed_over_at.ms) {
-		alarm.detail = "The run's new process didn't start.";
 	} else {
 		alarm.detail = arena_printf(
 			ar, "The driver, %s, was killed, or its host is lost.", process->name);

@@ -9,6 +9,7 @@
 #include "core/run/part.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
+#include "core/throttles/throttle_advice.h"
 
 enum { ID_GOAL_MAX = 32 };
 
@@ -344,6 +345,7 @@ struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, c
 		array_remove(run->notes, run->n_notes, RUN_NOTES_MAX / 2);
 		run->notes[RUN_NOTES_MAX / 2].severity = SEVERITY_INFO;
 		run->notes[RUN_NOTES_MAX / 2].kind = NOTE_EVENT;
+		run->notes[RUN_NOTES_MAX / 2].user = NULL;
 		run->notes[RUN_NOTES_MAX / 2].text = "Some lines are left out here.";
 	}
 	va_start(ap, fmt);
@@ -353,6 +355,39 @@ struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, c
 	run->n_noted++;
 	run->gen++;
 	return &run->notes[run->n_notes - 1];
+}
+
+const char *run_order_text(const struct run_order *order, struct arena *ar)
+{
+	static const char *const verbs[] = {
+		[ORDER_THROTTLE] = "set the throttle to",
+		[ORDER_DIR_THROTTLE] = "set the log-dir throttle to",
+		[ORDER_PAUSE] = "pause the run",
+		[ORDER_CONTINUE] = "resume the run",
+		[ORDER_STOP] = "stop after the partitions that are moving",
+		[ORDER_CANCEL] = "cancel the run",
+		[ORDER_CANCEL_FULL] = "cancel the copies into full log dirs",
+		[ORDER_CLOSE] = "close the run",
+		[ORDER_SAME_TOPICS] = "confirm that the topics were not recreated",
+		[ORDER_TIMETABLE] = "set the timetable to",
+		[ORDER_GIVE_WAY] = "give way to",
+	};
+	const char *verb = verbs[order->verb];
+
+	if (order->verb == ORDER_THROTTLE || order->verb == ORDER_DIR_THROTTLE)
+		return arena_printf(ar, "%s %s", verb,
+			order->rate > 0 ? throttle_rate_text(order->rate, ar) : "none");
+	if (order->verb == ORDER_TIMETABLE || order->verb == ORDER_GIVE_WAY)
+		return arena_printf(ar, "%s %s", verb, order->text ? order->text : "none");
+	if (order->verb == ORDER_CANCEL && order->topic)
+		return arena_printf(ar, "cancel the move of %s:%d", order->topic, order->partition);
+	return verb;
+}
+
+bool run_verb_changes_rates(enum run_verb verb)
+{
+	return verb == ORDER_THROTTLE || verb == ORDER_DIR_THROTTLE || verb == ORDER_PAUSE ||
+		verb == ORDER_CONTINUE || verb == ORDER_TIMETABLE || verb == ORDER_GIVE_WAY;
 }
 
 struct run_group *run_blocking_group(const struct run *run)

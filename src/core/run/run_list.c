@@ -17,7 +17,7 @@ bool run_entry_is_working(const struct run_entry *entry)
 {
 	if (entry->run == NULL || entry->run->ended_at.ms != 0)
 		return false;
-	return entry->held != HELD_BY_NONE || entry->is_handed_over;
+	return entry->held != HELD_BY_NONE;
 }
 
 const struct driver_status *run_entry_status(const struct run_entry *entry)
@@ -39,6 +39,11 @@ const char *run_entry_failure(const struct run_entry *entry)
 	const struct driver_status *status = run_entry_status(entry);
 
 	return status && status->has_failed ? status->blocker : NULL;
+}
+
+bool run_entry_is_unable(const struct run_entry *entry)
+{
+	return entry->is_stalled || (entry->posted && entry->posted->is_cut_off);
 }
 
 const struct run_entry *run_list_owner(

@@ -76,7 +76,7 @@ static void add_move(
 		timeline_close(tl, en);
 }
 
-static void add_throttle_changes(struct timeline *tl, const struct run *run)
+static void add_orders_and_throttles(struct timeline *tl, const struct run *run)
 {
 	for (size_t i = 0; i < run->n_notes; i++) {
 		struct timeline_event ev =
@@ -84,8 +84,10 @@ static void add_throttle_changes(struct timeline *tl, const struct run *run)
 
 		ev.run = run->id;
 		ev.after = run->notes[i].text;
-		struct timeline_entry *en =
-			run->notes[i].kind == NOTE_THROTTLE ? open_once(tl, &ev) : NULL;
+		ev.user = run->notes[i].user;
+		bool is_order = ev.user && !run_note_is_routine(&run->notes[i]);
+		bool is_event = is_order || run->notes[i].kind == NOTE_THROTTLE;
+		struct timeline_entry *en = is_event ? open_once(tl, &ev) : NULL;
 
 		if (en)
 			timeline_close(tl, en);
@@ -100,7 +102,7 @@ void own_changes_add_runs(struct timeline *tl, const struct run_list *runs)
 		if (!runs->v[i].run)
 			continue;
 		add_move(tl, runs->v[i].run, TIMELINE_MOVE_STARTED, ar);
-		add_throttle_changes(tl, runs->v[i].run);
+		add_orders_and_throttles(tl, runs->v[i].run);
 		add_move(tl, runs->v[i].run, TIMELINE_MOVE_ENDED, ar);
 	}
 	arena_free(&ar);

@@ -43,7 +43,7 @@ static enum event_rank rank_of(const struct incident_draft *dr, const struct tim
 	if (ev->kind == TIMELINE_GAP || !incident_has_event(dr, ev) || incident_explains(dr, ev))
 		return RANK_HIDDEN;
 	if (ev->kind == TIMELINE_KAFOPS_CHANGE) /* a run can vary its throttle all the time */
-		return ev->run ? RANK_WARNING : RANK_CHANGE;
+		return ev->run && !ev->user ? RANK_WARNING : RANK_CHANGE;
 	if (ev->run)
 		return RANK_CHANGE;
 	if (timeline_severity(ev) == SEVERITY_ERROR || ev->n_online > 0)
@@ -134,6 +134,7 @@ static void add_event(struct incident_draft *dr, const struct timeline_event *ev
 	struct timeline_event untimed = *ev; /* event_text would add local times */
 	const char *opening = openings[ev->kind], *range = "";
 	bool starts_run = ev->run && ev->kind == TIMELINE_MOVE_STARTED;
+	bool is_order = ev->run && ev->kind == TIMELINE_KAFOPS_CHANGE && ev->user;
 
 	untimed.from.ms = 0;
 	if (ev->from.ms)
@@ -141,6 +142,8 @@ static void add_event(struct incident_draft *dr, const struct timeline_event *ev
 			dr->ar, ", at some time after %s", incident_time(dr, ev->from));
 	if (ev->run && ev->kind != TIMELINE_RUN_ATTENTION)
 		opening = ev->kind == TIMELINE_MOVE_ENDED ? "End of" : "Throttle of";
+	if (is_order)
+		opening = "Order for";
 	struct incident_line *line = incident_add(dr, INCIDENT_TIMELINE,
 		timeline_kind_name(ev->kind), incident_time(dr, ev->at), "%s %s%s.", opening,
 		event_text(&untimed, dr->ar), range);
@@ -154,7 +157,7 @@ static void add_event(struct incident_draft *dr, const struct timeline_event *ev
 		line->alarm = opening;
 	if (starts_run)
 		describe_run(dr, ev, line);
-	if (starts_run || (ev->kind == TIMELINE_KAFOPS_CHANGE && !ev->run)) {
+	if (starts_run || is_order || (ev->kind == TIMELINE_KAFOPS_CHANGE && !ev->run)) {
 		dr->n_changes++;
 		incident_add_name(dr->users, ev->user ? ev->user : "an unknown user");
 	}

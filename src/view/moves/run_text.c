@@ -79,7 +79,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 	if (entry->is_stalled)
 		return cell_of(CELL_DEGRADED, "stalled");
 	if (run->mode == RUN_PAUSED)
-		return cell_of(CELL_DEGRADED, "paused");
+		return cell_of(CELL_DEGRADED, run->has_open_order ? "pausing" : "paused");
 	if (!run_entry_is_working(entry))
 		return cell_of(CELL_DEGRADED,
 			run->mode == RUN_STOPPING && run_count_started(run) == 0 ? "stopped"

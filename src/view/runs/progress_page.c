@@ -27,6 +27,8 @@ static const char *next_text(
 
 	if (entry->is_stalled)
 		return run_stalled_text(entry, view->page.text);
+	if (run_entry_is_unable(entry))
+		return "If you steer or resume the run, a new process takes over.";
 	if (status && status->has_full_dir)
 		return "{Cancel-full} to cancel the copies into the full disk, or free space and "
 		       "{resume} to resume. Otherwise kafops cancels the copies within a minute.";
@@ -129,6 +131,13 @@ static void put_errors(struct view *view, const struct run *run)
 			view_advice(view, "{Report} for the report."));
 }
 
+static bool shows_blocker(const struct run *run, const struct driver_status *status)
+{
+	if (status->is_cut_off || status->has_full_dir)
+		return true;
+	return !status->is_giving_way && (run->mode != RUN_PAUSED || run->has_open_order);
+}
+
 static void put_advice(struct view *view, const struct run_entry *entry, const struct progress *pr)
 {
 	const struct run *run = entry->run;
@@ -137,7 +146,7 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	const struct driver_status *status = run_entry_status(entry);
 	const char *after_stuck = NULL;
 
-	if (status && !status->is_giving_way && (!is_paused || status->has_full_dir))
+	if (status && shows_blocker(run, status))
 		page_text(pg, "WHY", status->blocker, CELL_DEGRADED);
 	if (!status && entry->held == HELD_BY_OTHER && !is_paused)
 		page_text(pg, "WHY", run_noted_blocker(run), CELL_DEGRADED);
@@ -156,7 +165,7 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 		put_outrun(view, pr->outrun);
 	if (pr->leader_rate > 0 && !is_paused)
 		put_leader_throttle(pg, pr);
-	if (is_paused && run_counts_of(run, view->cl).moving > 0)
+	if (is_paused && !run->has_open_order && run_counts_of(run, view->cl).moving > 0)
 		page_text(pg, "PAUSE", progress_floor_text(pr, pg->text), CELL_DEGRADED);
 	page_text(pg, "NEXT", usable_advice(view, next_text(view, entry, after_stuck)),
 		is_paused ? CELL_DEGRADED : CELL_NORMAL);
@@ -165,8 +174,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	if (entry->held == HELD_BY_OTHER)
 		page_printf(pg, "DRIVER", CELL_NORMAL, "%s. %s",
 			entry->holder ? entry->holder : "unknown",
-			entry->has_orders ? "Your request is pending there."
-					  : "The run continues if you quit this console.");
+			entry->awaits_effect ? "Your request is pending there."
+					     : "The run continues if you quit this console.");
 }
 
 /* The bar and the figures, with the end and the health in a column at their right. */
@@ -336,7 +345,8 @@ static void put_state(struct view *view, const struct run_entry *entry)
 		entry->run ? run_done_text(entry->run, view->cl, pg->text)
 			   : "its state is unknown");
 	page_text(pg, "ERROR", entry->error, CELL_WRONG);
-	page_text(pg, "REFUSED", entry->refusal, CELL_WRONG);
+	if (!entry->is_only_saved)
+		page_text(pg, "REFUSED", entry->refusal, CELL_WRONG);
 }
 
 static void describe(struct view *view)

@@ -143,9 +143,8 @@ const char *run_left_text(const struct run *run, const struct cluster *cl, struc
 const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
 {
 	return arena_printf(ar,
-		"The driver, %s, is suspended or doesn't renew its lock. It starts no partition "
-		"and takes no request. Continue it with kill -CONT. Or end it with kill -KILL, "
-		"and resume the run.",
+		"The driver, %s, is suspended or doesn't renew its lock, so no partition starts. "
+		"If you steer or resume the run, a new process takes over.",
 		entry->holder);
 }
 

@@ -110,9 +110,6 @@ static void a_run_without_a_holder_has_lost_its_driver_unless_that_left_on_purpo
 	assert_string_equal(cause(), "none");
 	entry.held = HELD_BY_NONE;
 	assert_string_equal(cause(), "driver-died");
-	entry.is_handed_over = true;
-	assert_string_equal(cause(), "none");
-	entry.is_handed_over = false;
 	run->process.failure = "No connection for 15m.";
 	assert_string_equal(cause(), "driver-gave-up");
 	run->ended_at = facts.now;

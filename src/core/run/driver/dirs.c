@@ -254,6 +254,13 @@ bool dirs_follow(struct driver *dr, struct task *task)
 	return is_done && !error;
 }
 
+/* The request of the previous process may still be on its way. */
+static bool may_begin_late(const struct driver *dr, const struct dir_replica *re)
+{
+	return !re->dt->attempt.answered_at.ms && !is_in_place(re) &&
+		!is_reported_after(re, dr->forwarded_until);
+}
+
 bool dirs_cancel(struct driver *dr, struct task *task)
 {
 	const char *error = NULL;
@@ -276,8 +283,12 @@ bool dirs_cancel(struct driver *dr, struct task *task)
 		bool is_over = is_fresh && !re.logs.future && !is_hidden &&
 			!(re.dt->attempt.is_in_doubt && re.logs.current);
 
-		if (!re.wanted || !ids_has(task->pt->ids, task->pt->n_replicas, re.id) || is_over)
+		if (!re.wanted || !ids_has(task->pt->ids, task->pt->n_replicas, re.id))
 			continue;
+		if (is_over) {
+			is_done &= !may_begin_late(dr, &re);
+			continue;
+		}
 		if (why)
 			error = drive_text(dr,
 				"The move between the log dirs of broker %d wasn't cancelled: %s",

@@ -191,7 +191,8 @@ struct setting_memo {
 	unsigned n_orders;  /* of the driver, when the setting was last in place */
 	unsigned n_repairs; /* of the driver plus one, when a list was last written */
 	mono_ms answered_at, clean_since;
-	struct barrier barrier;            /* of a rate */
+	unsigned in_force_for;  /* the driver's rate_order, when the broker last showed the rate */
+	struct barrier barrier; /* of a rate */
 	const struct barrier *marker_user; /* of SETTING_BARRIER: the last one */
 };
 
@@ -261,6 +262,8 @@ struct driver {
 	const char *deed;          /* what the command in flight requests, for the transcript */
 	unsigned n_orders;         /* that change rates */
 	unsigned n_repairs;        /* of throttles that were exceeded */
+	unsigned rate_order;       /* rises with each order that the rates must follow */
+	bool lacks_rate; /* in this step: a live broker hasn't applied the last such order */
 	size_t n_restoring, n_unrestorable; /* settings, in this step */
 };
 
@@ -464,6 +467,9 @@ void pace_override(struct driver *dr);
 void watch_cluster(struct driver *dr);
 /* Warns once that the move stops its partition. */
 void watch_note_outage(struct driver *dr, struct task *task);
+
+/* orders.c. After the requests of a step: notes when the orders are in force. */
+void orders_follow(struct driver *dr);
 
 /* requests.c. Finds out whether the controller may still execute a request without an answer. */
 void requests_follow_queue(struct driver *dr);

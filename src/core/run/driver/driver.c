@@ -18,6 +18,7 @@ struct driver *driver_new(struct run *run)
 	dr->unhealthy = map_new();
 	dr->accepted = plan_accepted_new(&run->settings.plan);
 	dr->task_of = mem_array(run->n_parts + 1, sizeof(*dr->task_of));
+	dr->rate_order = run->has_open_order;
 	dr->status.phase = run->ended_at.ms ? DRIVER_ENDED : DRIVER_MOVING;
 	strbuf_init(&dr->noted);
 	strbuf_init(&dr->gate);
@@ -236,6 +237,8 @@ static void conclude(struct driver *dr)
 	}
 	if (n_waiting == 0 && run->mode != RUN_CANCELLING)
 		run->goal_result = goal_result(run, dr->cl);
+	if (dr->status.phase == DRIVER_ENDED)
+		run->has_open_order = false;
 	if (n_waiting == 0 && dr->status.phase == DRIVER_ENDED)
 		run->ended_at = dr->wall;
 	run_note(run, dr->wall, SEVERITY_INFO, "%s with %zu of %s done.",
@@ -367,7 +370,7 @@ static void report(struct driver *dr, bool is_sending)
 		dr->status.blocker = NULL;
 	note_blocker(dr);
 	limits_record(dr);
-	if (dr->run->mode == RUN_PAUSED && !drive_is_closing(dr))
+	if (dr->run->mode == RUN_PAUSED && !dr->run->has_open_order && !drive_is_closing(dr))
 		drive_block(dr, "The run is paused. It doesn't finish until you resume it.");
 	dr->status.wait_reason = dr->may_start ? dr->wait_reason : NULL;
 	if (dr->status.phase != before && dr->status.phase >= DRIVER_SUBMITTED)
@@ -433,6 +436,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	pace_step(dr);
 	start_tasks(dr);
 	cm = requests_next(dr);
+	orders_follow(dr);
 	measure_add_copies(dr);
 	needs_hasten_sizes(dr);
 	if (cm) {

@@ -231,17 +231,69 @@ static bool obey(struct driver *dr, const struct run_order *order, struct err *e
 	return true;
 }
 
+/* The report names who has started the run, so only another account is named again. */
+static void sign_note(struct run *run, struct run_note *note, const struct run_order *order)
+{
+	note->user = arena_strdup(run->ar, order->user);
+	if (!str_same(order->user, run->user) || !str_same(order->host, run->host))
+		note->text = arena_printf(run->ar, "%s Requested by %s on %s.", note->text,
+			order->user, order->host ? order->host : "an unknown host");
+}
+
 bool driver_order(struct driver *dr, const struct run_facts *fa, const struct run_order *order,
 	struct err *err)
 {
+	struct run *run = dr->run;
+	size_t n_noted = run->n_noted;
+
 	drive_enter(dr, fa);
-	if (dr->run->ended_at.ms)
-		return err_set(err, ERR_REFUSED, "Run %s has ended.", dr->run->id);
+	if (run->ended_at.ms)
+		return err_set(err, ERR_REFUSED, "Run %s has ended.", run->id);
 	if (!obey(dr, order, err))
 		return false;
+	if (order->user && run->n_noted > n_noted)
+		sign_note(run, &run->notes[run->n_notes - (run->n_noted - n_noted)], order);
+	dr->rate_order += run_verb_changes_rates(order->verb);
 	dr->status.phase = DRIVER_MOVING;
 	dr->status.is_settled = false;
 	dr->schedule_at.ms = 0;
-	dr->run->gen++;
+	run->has_open_order = true;
+	run->gen++;
 	return true;
+}
+
+/* A broker that is down copies nothing. */
+static bool lacks_entry(const struct driver *dr, const struct task *task)
+{
+	const struct plan_entry *target = &task->part->target;
+
+	if (!task->lacks_throttle || task->part->state == PART_WAITING)
+		return false;
+	for (size_t i = 0; i < target->n_replicas; i++)
+		if (task_copies_to(task, target->replicas[i]) &&
+			cluster_broker_alive(dr->cl, target->replicas[i]) == KNOW_PRESENT)
+			return true;
+	return false;
+}
+
+void orders_follow(struct driver *dr)
+{
+	if (!dr->run->has_open_order || dr->lacks_rate)
+		return;
+	for (size_t t = 0; t < dr->n_tasks; t++)
+		if (dr->tasks[t]->part->is_cancelling ||
+			(dr->rate_order > 0 && lacks_entry(dr, dr->tasks[t])))
+			return;
+	dr->run->has_open_order = false;
+	dr->run->gen++;
+}
+
+void driver_take_over(struct driver *dr, const struct run_facts *fa, const char *holder,
+	const char *user, const char *cause)
+{
+	struct run *run = dr->run;
+
+	run->unanswered_at = wall_latest(run->unanswered_at, run->sent_at);
+	run_note(run, fa->now, SEVERITY_WARNING, "A process of %s has taken over from %s. %s", user,
+		holder, cause);
 }

@@ -429,6 +429,15 @@ static void name_blocker(struct driver *dr, const struct rate_view *rv, const ch
 		drive_block(dr, drive_text(dr, THROTTLE_NOT_APPLIED, rv->id));
 }
 
+/* In a busy run, some rate is always changing. So each broker must show its rate only once. */
+static void follow_order(struct driver *dr, const struct rate_view *rv, bool is_in_force)
+{
+	if (is_in_force)
+		rv->memo->in_force_for = dr->rate_order;
+	if (rv->br && rv->br->up && rv->memo->in_force_for != dr->rate_order)
+		dr->lacks_rate = true;
+}
+
 /* `needed` is 0 if no throttled copy goes to the broker. */
 static void reconcile(struct driver *dr, struct command *cm, struct run_rate *rate,
 	const struct rate_view *rv, int64_t needed)
@@ -449,6 +458,7 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 		drive_broker(dr, rv->id)->shares_rate = is_of_another_run(dr, rv) ||
 			rv->memo->is_foreign || (rate->is_borrowed && rate->before);
 	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
+	follow_order(dr, rv, is_written && (!needed || rv->memo->barrier.is_in_force));
 	if (!is_settled && (is_closing || needed))
 		name_blocker(dr, rv, why);
 	if (setting_stays_clean(
@@ -478,6 +488,7 @@ static void provide(
 
 	if ((!rate || rate->is_restored) && (!rv->is_known || !rv->is_current)) {
 		rv->memo->barrier.is_in_force = false;
+		follow_order(dr, rv, false);
 		dr->status.lacks_throttle |= !rv->is_known;
 		dr->n_restoring += rv->is_known;
 		if (!rv->is_known)
@@ -588,6 +599,7 @@ void rates_reconcile(struct driver *dr, struct command *cm)
 	struct rate_shares sh, sent;
 
 	dr->late_broker = BROKER_NONE;
+	dr->lacks_rate = false;
 	/* The rates must hold before and after the next partitions start. */
 	schedule_shares(dr, &sh, true);
 	schedule_shares(dr, &sent, false);

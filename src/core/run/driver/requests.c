@@ -151,8 +151,8 @@ void requests_follow_queue(struct driver *dr)
 {
 	if (!drive_is_past(dr, dr->forwarded_until, 0) && dr->run->by_state[PART_COPYING] == 0)
 		drive_block(dr,
-			"A request has no answer. The controllers may still execute it within a "
-			"minute, so kafops waits.");
+			"Kafka may still execute an earlier request within a minute, so kafops "
+			"waits.");
 	if (!dr->unanswered_at.ms)
 		return;
 	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms) {

@@ -108,6 +108,7 @@ static const struct run_field note_fields[] = {
 		.words = severity_words },
 	{ "kind", FIELD_ENUM, MAY(run_note, kind), .max = NOTE_UNBLOCKED, .words = kind_words },
 	{ "text", FIELD_TEXT, MUST(run_note, text) },
+	{ "user", FIELD_TEXT, MAY(run_note, user) },
 	{ 0 },
 };
 
@@ -127,8 +128,8 @@ const struct run_field run_fields[] = {
 	{ "mode", FIELD_ENUM, MUST(run, mode), .max = RUN_CANCELLING, .words = run_mode_names },
 	{ "driver", FIELD_TEXT, MAY(run, process.name) },
 	{ "driver_failure", FIELD_TEXT, MAY(run, process.failure) },
-	{ "handed_over_at", FIELD_TIME, MAY(run, process.handed_over_at) },
 	{ "limit", FIELD_ENUM, MAY(run, limit), .max = RUN_LIMITS - 1, .words = limit_words },
+	{ "open_order", FIELD_BOOL, MAY(run, has_open_order) },
 	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
 	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
 	{ "throttle_broken", FIELD_BOOL, MAY(run, is_throttle_broken) },

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Waits until another process has carried out our orders, and steps in if it can't. */
+#include "runner_parts.h"
+
+enum { PATIENCE_MS = 30000 }; /* without --timeout */
+
+static void renew_patience(const struct runner *rn, struct run_slot *slot)
+{
+	slot->wait.until = runner_after(rn, rn->opt->timeout > 0 ? rn->opt->timeout : PATIENCE_MS);
+}
+
+void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order *order)
+{
+	struct holder_wait *wait = &slot->wait;
+	bool changes_rates = order && run_verb_changes_rates(order->verb);
+	bool ends_moves =
+		order && (order->verb == ORDER_CANCEL || order->verb == ORDER_CANCEL_FULL);
+	char path[PATH_MAX];
+
+	if (!wait->is_on)
+		*wait = (struct holder_wait){ .is_on = true };
+	wait->wants_run = order == NULL;
+	wait->needs_throttles |= changes_rates || (!ends_moves && slot->run->n_rates > 0);
+	wait->is_unreported = changes_rates && lease_token_at(slot_path(slot, "lock", path)) == 0;
+	wait->has_taken_run = false;
+	err_init(&slot->refusal);
+	renew_patience(rn, slot);
+	rn->has_news = true;
+}
+
+static void end_wait(struct runner *rn, struct run_slot *slot)
+{
+	if (slot->wait.rights_asked.ms != 0)
+		session_ask_rights(rn->op->ss, NULL, 0);
+	slot->wait = (struct holder_wait){ 0 };
+	rn->has_news = true;
+}
+
+/* ---- the end without an effect ---- */
+
+static void put_causes(struct strbuf *out, const struct run_slot *slot)
+{
+	const struct err *obstacle = &slot->wait.obstacle;
+
+	if (slot->is_stalled)
+		strbuf_printf(out, " The driver, %s, is suspended or doesn't renew its lock.",
+			slot->holder);
+	else if (slot->posted_texts != NULL && slot->posted.blocker != NULL)
+		strbuf_printf(out, " %s", slot->posted.blocker);
+	if (obstacle->code != ERR_NONE)
+		strbuf_printf(out, " This process can't take over: %s.", obstacle->text);
+}
+
+bool wait_give_up(struct runner *rn, struct run_slot *slot)
+{
+	if (!slot->wait.is_on)
+		return false;
+	bool is_withdrawn = orders_withdraw(rn, slot);
+	SCOPED_STRBUF(text);
+
+	if (is_withdrawn)
+		strbuf_printf(&text, "The request is withdrawn, because %s didn't take it.",
+			slot->holder[0] != '\0' ? slot->holder : "the run's process");
+	else if (slot->wait.wants_run)
+		strbuf_printf(&text, "Run %s stays with %s.", slot->id, slot->holder);
+	else
+		strbuf_printf(&text, "Run %s has saved the request, but it isn't in force yet.",
+			slot->id);
+	put_causes(&text, slot);
+	err_set(&slot->refusal, ERR_TIMEOUT, "%s", text.s);
+	slot->is_only_saved = !is_withdrawn && !slot->wait.wants_run;
+	if (slot->n_sent == 0) /* else the holder is reading them */
+		end_wait(rn, slot);
+	return is_withdrawn;
+}
+
+/* ---- the holder ---- */
+
+/* The holder has exited before our orders were in force. */
+static bool take_free_run(struct runner *rn, struct run_slot *slot)
+{
+	struct err why = { 0 };
+
+	if (!hold_check_journal_file(&slot->wait.obstacle))
+		return false;
+	if (hold_take(rn, slot, 0, &why)) {
+		if (!slot->wait.wants_run)
+			orders_hold_back(rn, slot);
+		return true;
+	}
+	if (why.code != ERR_REFUSED) {
+		orders_withdraw(rn, slot);
+		slot->refusal = why;
+	}
+	return false;
+}
+
+static void step_in(struct runner *rn, struct run_slot *slot)
+{
+	bool is_free = slot->holder[0] == '\0';
+
+	if (slot->wait.has_taken_run ||
+		!(is_free ? take_free_run(rn, slot) : takeover_try(rn, slot)))
+		return;
+	slot->wait.has_taken_run = true;
+	slot->wait.wants_run = slot->wait.is_unreported = false;
+	slot->is_obeying = slot->run->has_open_order;
+	orders_take(rn, slot);
+	orders_take_answers(rn, slot);
+}
+
+static bool is_over(const struct runner *rn, const struct run_slot *slot)
+{
+	if (slot->n_sent > 0)
+		return false;
+	if (slot->refusal.code != ERR_NONE || !slot_is_open(slot) || slot_is_driven(rn, slot))
+		return true;
+	return !slot->wait.wants_run && !slot->run->has_open_order;
+}
+
+void wait_follow(struct runner *rn, struct run_slot *slot)
+{
+	struct holder_wait *wait = &slot->wait;
+	size_t n_sent = slot->n_sent;
+
+	if (!wait->is_on)
+		return;
+	orders_take_answers(rn, slot);
+	/* The holder has saved the run before it removed the last order. */
+	folder_refresh(rn, slot, n_sent > 0 && slot->n_sent == 0);
+	bool is_starting = slot->posted_texts != NULL && slot->posted.is_reading &&
+		!slot->posted.has_failed && !slot->is_stalled;
+
+	if (is_starting)
+		renew_patience(rn, slot);
+	if (slot->lease == NULL && !is_over(rn, slot))
+		step_in(rn, slot);
+	if (!is_over(rn, slot)) {
+		if (runner_until(rn, wait->until) == 0)
+			wait_give_up(rn, slot);
+		return;
+	}
+	if (wait->is_unreported && slot->refusal.code == ERR_NONE) {
+		slot->is_only_saved = true;
+		err_set(&slot->refusal, ERR_TIMEOUT,
+			"Run %s has saved the request. Its process is an older kafops, which "
+			"doesn't "
+			"report when a request is in force. Check with kafops throttles.",
+			slot->id);
+	}
+	end_wait(rn, slot);
+}

@@ -1,0 +1,81 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# Orders for a driver that can't act. tests/takeovers has more faults, in any order.
+
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+cd "$scratch" || exit
+
+team=(--runs-dir "$scratch/runs")
+as() { isolated XDG_STATE_HOME="$scratch/$1" "$KAFOPS" "${@:2}" "${team[@]}" --bootstrap-server "$address" </dev/null; }
+# steer ACCOUNT OPTION...: prints the exit status.
+steer() { as "$1" reassign --operate --execute "${@:2}" >answer.log 2>&1; echo $?; }
+state_of_run() { as bob reassign --runs --json | jq -r '.items[0].state'; }
+rate() { as bob throttles --json | jq -r '.items[] | select(.scope == "broker") | .value'; }
+is_driver() { [ "$(run_processes)" = "$1" ]; }
+has_new_driver() { [[ $(run_processes) =~ ^[0-9]+$ ]] && ! is_driver "$1"; }
+
+brokers_with '{kraft: true, ends_moves: false, rights: ["describe"], brokers: {"1": {}, "2": {}, "3": {}},
+    topics: {orders: {partitions: {"0": {size: 50000000000}, "1": {size: 50000000000}}}}}'
+mkdir socks
+for port in $(<ports); do echo "127.0.0.1:$port $port"; done >socks/table
+LD_PRELOAD='' "$top_srcdir/tests/peer/socks_proxy.py" socks &
+tunnel=$!
+at_exit "kill $tunnel 2>/dev/null; run_processes | xargs -r kill -KILL"
+poll test -s socks/port
+
+jq -n '{goal: "drain", partitions: [range(2) | {topic: "orders", partition: ., replicas: [2]}]}' >plan.json
+must as ann reassign --operate --execute --reassignment-json-file plan.json --expect-partitions 2 \
+    --throttle 1MB --parallel 1 --detach --proxy "socks5://127.0.0.1:$(<socks/port)"
+poll has_requests 'change order orders=' 1
+first=$(run_processes)
+is 'an order to a working driver returns when it is in force' "$(steer bob --control drain --throttle 2MB) $(rate)" '0 1999997'
+
+# ---- the driver's tunnel closes ----
+kill "$tunnel"
+is 'a pause that is only saved has exit status 4' "$(steer bob --control drain --pause --timeout 1s) $(rate)" '4 1999997'
+is '... and the run is not called paused' "$(state_of_run)" pausing
+console_start XDG_STATE_HOME="$scratch/bob" --bootstrap-server "$address" "${team[@]}"
+keys 7
+ok "the run's page names what the driver lacks" wait_text "The run's process can't reach any broker"
+terminals_stop
+
+is 'a colleague without the rights leaves the run to its driver' "$(steer bob --control drain --pause --timeout 2s)" 4
+ok '... and learns which right is missing' warns "can't take over: its login lacks ALTER on the cluster"
+given '{rights: ["describe", "alter", "alter-configs"]}'
+touch no-home
+is '... as does one without a journal' "$(steer no-home --control drain --pause --timeout 1s)" 4
+ok '... who learns that too' warns "can't take over: can't write to the journal"
+ok '... and the driver is the same' is_driver "$first"
+
+is 'a colleague who can send takes over, and pauses the run' "$(steer bob --control drain --pause) $(rate)" '0 997'
+ok '... in a new process, while the old one ends' poll has_new_driver "$first"
+is '... which holds the paused run' "$(state_of_run)" paused
+
+# ---- the driver's journal fails ----
+second=$(run_processes)
+rm bob/kafops/journal && mkdir bob/kafops/journal
+is 'a driver without a journal loses its run too' "$(steer ann --control drain --continue) $(rate)" '0 1999997'
+poll has_new_driver "$second"
+
+# ---- the driver is suspended ----
+third=$(run_processes)
+kill -STOP "$third"
+console_start XDG_STATE_HOME="$scratch/cid" --operate --bootstrap-server "$address" "${team[@]}"
+keys 7
+wait_text STALLED
+keys c
+answer yes
+ok 'c resumes a stalled run in a new process' wait_text RUNNING
+kill -CONT "$third"
+ok '... and the old process ends when it wakes up' poll has_new_driver "$third"
+terminals_stop
+given '{topics: {orders: {partitions: {"0": {replicas: [2], isr: [2], adding: [], removing: []}}}}}'
+ok 'after these takeovers, the next partition starts' poll has_requests 'change order orders=' 2
+
+given '{topics: {orders: {partitions: {"1": {epoch: 2}}}}}' # as Kafka raises it with the move and its cancel
+kill -STOP "$(run_processes)"
+is 'a cancel takes over too' "$(steer ann --cancel drain)" 0
+is '... and ends the move' "$(requests 'change order orders=1')" 1
+done_testing
