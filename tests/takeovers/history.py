@@ -133,7 +133,8 @@ class History:
         require(self.kafka.moving, "the run moves a partition")
 
     def start(self):
-        entries = [{"topic": "orders", "partition": number, "replicas": [to]} for number, to in TARGETS.items()]
+        entries = [{"topic": "orders", "partition": number, "replicas": [to]}
+                   for number, to in TARGETS.items()]
         plan = self.team.folder / "plan.json"
         plan.write_text(json.dumps({"partitions": entries}))
         self.team.accounts[0].reassign("--reassignment-json-file", str(plan), "--expect-partitions", "4",

@@ -34,8 +34,8 @@ def run(number):
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGKILL)
     title = f"history {number}, {'KRaft' if is_kraft else 'ZooKeeper'}: {', '.join(history.faults)}"
-    counts = {"orders": history.n_orders, "takeovers": history.n_takeovers, "requests checked": team.n_changes}
-    notes = [entry["text"] for entry in team.run_file()["notes"] if "kind" not in entry or entry["kind"] == "blocked"]
+    counts = {"orders": history.n_orders, "takeovers": history.n_takeovers, "requests": team.n_changes}
+    notes = [entry["text"] for entry in team.run_file()["notes"] if entry.get("kind") in (None, "blocked")]
     return title, "\n".join(team.story + notes + team.errors) if team.errors else None, counts
 
 
@@ -50,7 +50,8 @@ def main():
             if failure:
                 n_failed += 1
                 note(failure)
-    figure(f"{len(NUMBERS)} histories with seed {SEED}: " + ", ".join(f"{n} {what}" for what, n in totals.items()))
+    counted = ", ".join(f"{n} {what}" for what, n in totals.items())
+    figure(f"{len(NUMBERS)} histories with seed {SEED}: {counted}")
     return n_failed == 0
 
 

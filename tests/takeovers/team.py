@@ -60,7 +60,7 @@ class Kafka:
     def finish_moves(self):
         with self.store.lock:
             for number in self.moving():
-                ended = {"replicas": [TARGETS[number]], "isr": None, "leader": None, "adding": [], "removing": []}
+                ended = {"replicas": [TARGETS[number]], "isr": None, "adding": [], "removing": []}
                 self.store.change({"topics": {"orders": {"partitions": {number: ended}}}})
 
 
@@ -77,7 +77,8 @@ class Account:
         environment = dict(line.split("=", 1) for line in os.environ["PROGRAM_ENV"].splitlines())
         done = subprocess.run(
             [os.environ["KAFOPS"], "reassign", "--bootstrap-server", f"127.0.0.1:{self.team.kafka.ports[0]}",
-             "--proxy", self.tunnel.address, "--runs-dir", self.team.runs, "--operate", "--execute", *options],
+             "--proxy", self.tunnel.address, "--runs-dir", self.team.runs, "--operate", "--execute",
+             *options],
             env=environment | {"XDG_STATE_HOME": str(self.home)}, stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=180, check=False)
         self.team.tell(f"{self.name}: {' '.join(options)} -> {done.returncode}\n{done.stdout}")

@@ -42,7 +42,7 @@ class Handler(socks_proxy.Handler):
             return b""
         size, api = struct.unpack(">ih", head)
         if api in CHANGES:
-            seconds, microseconds = struct.unpack("qq", stamps[0][2])  # of its arrival, however late this thread is
+            seconds, microseconds = struct.unpack("qq", stamps[0][2])  # of its arrival
             self.server.see_change(self.client_address[1], seconds + microseconds / 1e6)
         return head + self.read(size - 2)
 

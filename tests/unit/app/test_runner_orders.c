@@ -263,6 +263,54 @@ static void a_new_throttle_leaves_the_alarm_of_a_dead_driver(void **state)
 	assert_true(run_needs_person(first(&bob)));
 }
 
+static void fail_each_request(struct user *user, dur_ms time, int kafka_error)
+{
+	for (dur_ms passed = 0; passed < time; passed += 100) {
+		pass(user, 100);
+		for (size_t i = 0; user->answer && i < user->answer->n; i++) {
+			user->answer->items[i].code = OUTCOME_REFUSED;
+			user->answer->items[i].text =
+				mem_strdup("nothing was sent: no Kerberos ticket");
+			user->answer->items[i].is_unsent = true;
+			user->answer->items[i].kafka_error = kafka_error;
+		}
+		if (user->answer)
+			answer(user);
+	}
+	pass(&bob, 1000);
+}
+
+static void a_driver_whose_logins_fail_says_so_although_it_still_reads(void **state)
+{
+	start(&ann, "one", 0);
+	fail_each_request(&ann, 3000, 0);
+	assert_false(run_entry_is_unable(first(&bob)));
+	fail_each_request(&ann, 4000, 0);
+	assert_true(run_entry_is_unable(first(&bob)));
+	assert_false(run_needs_person(first(&bob)));
+	fail_each_request(&ann, 10000, 0);
+	assert_has(run_entry_failure(first(&bob)), "can't send its requests: no Kerberos ticket");
+	assert_has(runner_connection_error(ann.rn), "no Kerberos ticket");
+
+	pass(&ann, 3000);
+	answer(&ann);
+	pass(&ann, 200);
+	pass(&bob, 1000);
+	assert_false(run_entry_is_unable(first(&bob)));
+	assert_null(runner_connection_error(ann.rn));
+}
+
+static void a_request_that_kafka_lacks_is_no_fault_of_the_driver(void **state)
+{
+	enum { UNSUPPORTED_VERSION = 35 };
+
+	start(&ann, "one", 0);
+	for (int seconds = 0; seconds < 15; seconds++) {
+		fail_each_request(&ann, 1000, UNSUPPORTED_VERSION);
+		assert_false(run_entry_is_unable(first(&bob)));
+	}
+}
+
 static void pause_the_run_of_a_stalled_holder(const char *claim)
 {
 	start(&ann, "one", 0);
@@ -320,6 +368,8 @@ UNIT_MAIN()
 		TEST(a_confirmed_cancel_of_a_run_includes_its_waiting_partitions),
 		TEST(an_order_names_its_account_in_the_run_and_in_the_journal),
 		TEST(a_new_throttle_leaves_the_alarm_of_a_dead_driver),
+		TEST(a_driver_whose_logins_fail_says_so_although_it_still_reads),
+		TEST(a_request_that_kafka_lacks_is_no_fault_of_the_driver),
 		TEST(a_stalled_holder_on_another_host_loses_its_run_to_an_order),
 		TEST(a_stalled_holder_of_release_1_2_keeps_its_run),
 		TEST(a_stalled_holder_of_the_folder_delays_no_other_run),
