@@ -43,11 +43,11 @@ libapp_a_SOURCES = \
 	src/app/reach.c \
 	src/app/runs/launcher.c \
 	src/app/runs/runner.c \
+	src/app/runs/runner_faults.c \
 	src/app/runs/runner_file.c \
 	src/app/runs/runner_find.c \
 	src/app/runs/runner_folder.c \
 	src/app/runs/runner_hold.c \
-	src/app/runs/runner_lack.c \
 	src/app/runs/runner_launch.c \
 	src/app/runs/runner_list.c \
 	src/app/runs/runner_orders.c \

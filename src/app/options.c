@@ -629,7 +629,7 @@ static bool check(const struct options *opt, struct err *err)
 	if (opt->value[OPT_RUN] != NULL && opt->until != UNTIL_MOVED)
 		return err_set(err, ERR_USAGE, "--run needs --until moved");
 	if (opt->value[OPT_RUN] != NULL && opt->topic_pattern != NULL)
-		return err_set(err, ERR_USAGE, "--run is about the whole run, so it doesn't work with --topic");
+		return err_set(err, ERR_USAGE, "--run doesn't work with --topic");
 	if (str_same(command, "report") && opt->since.ms > clock_wall().ms)
 		return err_set(err, ERR_USAGE, "--since is in the future, so there is nothing to report");
 	if (opt->max_behind > 0 && opt->group == NULL)

@@ -29,7 +29,7 @@ const struct run_part *open_run_part(struct batch_job *job, const struct run_ent
 
 bool open_run_counts(const struct run_entry *entry)
 {
-	return run_entry_is_working(entry) || run_needs_person(entry);
+	return run_entry_has_driver(entry) || run_needs_person(entry);
 }
 
 const char *open_run_text(struct batch_job *job, const struct run_entry *entry)
@@ -57,7 +57,8 @@ void open_runs_report(struct batch_job *job)
 			batch_warn(job, "%s", open_run_text(job, entry));
 		else
 			batch_warn(job,
-				"%s. No process drives it, so kafops doesn't count its rest",
+				"%s. No process drives it, so kafops ignores its remaining "
+				"partitions",
 				open_run_text(job, entry));
 	}
 	batch_warn_ignored_runs(job);

@@ -10,7 +10,7 @@
 . "$(dirname "$0")/tour-lib.sh"
 cd "$scratch" || exit
 
-TICKET_SECONDS=50
+TICKET_SECONDS=75
 WINDOW_SECONDS=12 # Kafka's throttle has a window of 11 s
 
 # as LOGIN ARG...
@@ -25,6 +25,7 @@ steer() { as "$1" reassign --operate --execute "${@:2}" >batch.log 2>&1; echo $?
 driver_of() { as bob reassign --runs --json | jq -r ".items[] | select(.name == \"$1\").holder"; }
 copied() { du -cbs "$KAFOPS_SANDBOX_DIR/broker-$2"/d[12]/"$1"-0 2>/dev/null | awk 'END { print $1 }'; }
 has_copied() { [ "$(copied "$1" "$2")" -gt 10000000 ]; }
+# The claims are about rates and about an expiry, so time must pass.
 is_past() { [ "$SECONDS" -gt "$1" ]; }
 
 # start TOPIC BROKER OPTION...: the run has the topic's name.

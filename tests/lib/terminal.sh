@@ -118,7 +118,7 @@ has_no_run_process() { [ -z "$(run_processes)" ]; }
 # interrupt_runs: ends those processes, and leaves their runs unfinished.
 interrupt_runs()
 {
-    run_processes | xargs -r kill 2>/dev/null
+    run_processes | xargs -r kill -INT 2>/dev/null
     holds_within 10 has_no_run_process || run_processes | xargs -r kill -KILL
     check_sanitizers
 }

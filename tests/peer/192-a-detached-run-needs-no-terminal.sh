@@ -41,8 +41,10 @@ is '... which reach no file and no argument' "$(grep -rlas a-secret-word "$XDG_S
 wait_text '0 of 1 done, 1 moving'
 ok 'a console that was open before the run stays on its view' screen_has 'Under-replicated'
 terminals_stop
-interrupt_runs
+kill -TERM "$(run_processes)"
+poll has_no_run_process
 ok 'SIGTERM leaves the run resumable' has_state plain interrupted
+ok '... and status warns, because a shutdown sends it too' grep -q 'has lost its driver' <(alone status)
 must alone reassign --control plain --pause --operate --execute
 is '--resume takes --detach and orders' \
     "$(answer_of '.runs[0].state' reassign --resume plain --continue --detach --operate --execute)" '0 "running"'

@@ -84,7 +84,7 @@ static bool can_resume(const struct run_entry *entry)
 	/* An older kafops posts no status. */
 	bool may_wait = !status || status->has_closed_gate;
 
-	return entry->held == HELD_BY_NONE || run_entry_is_unable(entry) ||
+	return entry->held == HELD_BY_NONE || run_entry_allows_takeover(entry) ||
 		run->mode != RUN_ACTIVE || may_wait || run_awaits_confirmation(run) ||
 		run_blocking_group(run);
 }

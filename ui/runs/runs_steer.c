@@ -32,7 +32,7 @@ static bool only_resumes(const struct run_entry *entry)
 	if (run_needs_continue(entry->run))
 		return false;
 	return entry->held == HELD_BY_NONE ||
-		(run_entry_is_unable(entry) && entry->run->mode != RUN_STOPPING);
+		(run_entry_allows_takeover(entry) && entry->run->mode != RUN_STOPPING);
 }
 
 static bool send_order(struct console *co, struct run_order order)
@@ -70,7 +70,7 @@ static const char *driver_text(const struct run_entry *entry, struct arena *ar)
 {
 	const char *name = run_entry_name(entry, ar);
 
-	if (run_entry_is_unable(entry))
+	if (run_entry_allows_takeover(entry))
 		return arena_printf(ar, "A new process takes over run %s, because %s can't act.",
 			name, entry->holder);
 	if (entry->held == HELD_BY_US)

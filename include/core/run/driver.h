@@ -48,7 +48,7 @@ struct driver_status {
 	bool is_measuring;       /* that reason is the wait for the producers' rates */
 	bool is_reading;         /* the process has just started, and takes no order yet */
 	bool lacks_access;       /* a missing right or connection causes `lacks_throttle` */
-	bool is_cut_off;         /* the process can't act, so another one may take over */
+	bool cannot_act;         /* the process can't act, so another one may take over */
 	bool has_failed;         /* that has lasted, or it can't save the run; `blocker` says why */
 	size_t n_unlisted;       /* after driver_leave: moving partitions that may lack an entry */
 };

@@ -21,7 +21,7 @@ struct run_entry {
 	bool is_withdrawn;   /* our last order, because the holder didn't take it; see `refusal` */
 	bool is_only_saved;  /* our last order wasn't in force in time; see `refusal` */
 	bool awaits_effect;  /* of our order or takeover, while another process drives the run */
-	bool goes_on;        /* this command has taken the run over, and then hands it over */
+	bool is_taken_over;  /* by this process, which will hand it to a new one */
 	bool has_orders;     /* from this process, which the holder hasn't carried out yet */
 	const char *refusal; /* why our last order isn't in force; NULL: it is, or is pending */
 	const char *error;   /* why this process can't read or drive the run; NULL: it can */
@@ -42,8 +42,8 @@ struct run_list {
 
 /* A run's name is its id without date and time. Several runs can have the same name. */
 size_t run_name_length(const char *id);
-/* The run is open, and a process drives it or is about to. It may be paused or stalled. */
-bool run_entry_is_working(const struct run_entry *entry);
+/* The run is open, and a process drives it. It may be paused or stalled. */
+bool run_entry_has_driver(const struct run_entry *entry);
 /* Of the process that drives the run, whichever that is. May be NULL. */
 const struct driver_status *run_entry_status(const struct run_entry *entry);
 /* The run has named what it waits for, here or in the file of another process. */
@@ -51,7 +51,7 @@ bool run_entry_has_blocker(const struct run_entry *entry);
 /* Why the process that drives the run can't do its work, or NULL. */
 const char *run_entry_failure(const struct run_entry *entry);
 /* Another process may take over, because the holder is stalled or can't act. */
-bool run_entry_is_unable(const struct run_entry *entry);
+bool run_entry_allows_takeover(const struct run_entry *entry);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition);

@@ -160,7 +160,7 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 		}
 		if (runner_until(rn, rn->next_poll) == 0) {
 			rn->next_poll = runner_after(rn, ORDER_POLL_MS);
-			lack_follow(rn);
+			fault_follow(rn);
 			turn_review_lock(rn);
 			for (size_t i = 0; i < rn->n_slots; i++)
 				poll_slot(rn, rn->slots[i]);
@@ -223,16 +223,21 @@ bool runner_is_leaving(const struct runner *rn)
 	return false;
 }
 
-/* A person interrupts with Ctrl-C or kill. */
+/* A detached process also gets SIGTERM from a shutdown, and no parent reports its end. */
 static void judge_signal(struct runner *rn)
 {
 	int sig = exit_signal();
 	char why[64];
 
-	if (sig == 0 || sig == SIGINT || sig == SIGQUIT || sig == SIGTERM)
+	if (sig == 0 || sig == SIGINT || sig == SIGQUIT)
 		return;
 	str_printf(why, sizeof(why), "It got signal %d.", sig);
-	runner_give_up(rn, sig == SIGHUP ? "It lost its terminal or login." : why);
+	if (sig == SIGHUP)
+		runner_give_up(rn, "It lost its terminal or login.");
+	else if (sig != SIGTERM)
+		runner_give_up(rn, why);
+	else if (rn->adoption.slot != NULL)
+		runner_give_up(rn, "It got SIGTERM, for example from a shutdown.");
 }
 
 void runner_stop(struct runner *rn)

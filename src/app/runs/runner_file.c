@@ -139,12 +139,16 @@ static void append(void *arg)
 		teamfile_fail("write", path, &io->task.err);
 		return;
 	}
+	/* The next holder may have read the file before this line. */
+	if (!lease_renew(io->slot->lease, &io->task.err))
+		return;
 	struct file_stamp stamp = teamfile_stamp(path);
 
-	/* Otherwise the old stamp stays, and the holder sees that it must write the file again. */
 	if (stamp.inode == expected.inode &&
 		stamp.size == expected.size + (int64_t)io->slot->text.len)
 		io->stamp = stamp;
+	else
+		err_set(&io->task.err, ERR_IO, "%s was changed during the save", path);
 }
 
 static struct run_io *io_new(struct run_slot *slot)

@@ -58,15 +58,16 @@ static void unlock(struct run_slot *slot, bool is_for_good)
 	if (is_for_good)
 		teamfile_remove(slot_path(slot, NULL, path));
 	slot->holder[0] = '\0';
-	slot->is_obeying = slot->is_taken_over = false;
-	slot->lack = (struct lack){ 0 };
+	slot->is_obeying = slot->is_taken_over = slot->is_only_steered = false;
+	slot->fault = (struct process_fault){ 0 };
 }
 
-static void record_process(struct run_slot *slot)
+void hold_record_process(struct run_slot *slot)
 {
 	struct run *run = slot->run;
 
 	slot->earlier_process = run->process;
+	slot->is_only_steered = false;
 	run->process = (struct run_process){ .name = arena_strdup(run->ar, slot->holder) };
 	slot->saved_gen = run->gen++;
 }
@@ -155,7 +156,7 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 		run->id = arena_printf(run->ar, "%s-%d", first_id, n);
 	if (slot != NULL) {
 		slot->run = run;
-		record_process(slot);
+		hold_record_process(slot);
 		slot->is_pinned = true;
 		bool is_saved = slot_save_now(rn, slot);
 
@@ -209,7 +210,7 @@ bool hold_lock_open(struct runner *rn, struct run_slot *slot, long token, struct
 		return false;
 	}
 	slot->run->settings.no_wait = false;
-	record_process(slot);
+	hold_record_process(slot);
 	begin_driving(rn, slot);
 	return true;
 }
@@ -254,7 +255,7 @@ void hold_release(struct runner *rn, struct run_slot *slot)
 
 	if (is_on_purpose && slot_is_open(slot)) {
 		process->name = NULL;
-		if (rn->is_stopped)
+		if (rn->is_stopped && !slot->is_only_steered)
 			slot->run->limit = LIMIT_NONE;
 		slot->run->gen++;
 	}
@@ -286,6 +287,8 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 		rn->has_news = true;
 		return false;
 	}
+	bool was_obeying = slot->is_obeying;
+
 	unlock(slot, false);
 	/* The whole folder was removed. */
 	if (why.code == ERR_NOT_FOUND && !has_file(slot) && lock(rn, slot, 0, NULL)) {
@@ -294,6 +297,8 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 	}
 	slot_load(rn, slot);
 	folder_refresh(rn, slot, true);
+	if (was_obeying && slot->run != NULL)
+		wait_for_successor(rn, slot);
 	err_wrap(&why, "this process no longer drives the run");
 	slot->error = why;
 	log_put(LOG_ERROR, "runs", "%s: %s", slot->id, why.text);

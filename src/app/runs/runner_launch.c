@@ -54,11 +54,6 @@ bool slot_is_launched(const struct run_slot *slot)
 		str_same(slot->holder, lease_name_of(slot->launched_pid, name));
 }
 
-bool slot_goes_on(const struct runner *rn, const struct run_slot *slot)
-{
-	return slot->is_taken_over && launcher_is_open() && !launcher_ends_with_us();
-}
-
 static bool hand_over(struct runner *rn, struct run_slot *slot, struct err *err)
 {
 	struct launch launch = { .token = lease_token(slot->lease), .is_new = slot->is_new };
@@ -69,7 +64,12 @@ static bool hand_over(struct runner *rn, struct run_slot *slot, struct err *err)
 	str_printf(launch.run, sizeof(launch.run), "%s", slot_argument(rn, slot));
 	slot->is_new = false;
 	slot_save_now(rn, slot);
-	slot->launched_pid = launcher_start(&launch, &why);
+	if (!rn->launches && launcher_ends_with_us())
+		err_set(&why, ERR_REFUSED, "this is the container's first process");
+	slot->launched_pid = why.code == ERR_NONE ? launcher_start(&launch, &why) : 0;
+	if (slot->launched_pid == 0 && slot->is_taken_over)
+		slot->run->process.failure = "It took over the run, but couldn't start a process.";
+	slot->run->gen++;
 	if (slot->launched_pid > 0)
 		hold_drop(rn, slot);
 	else
@@ -96,7 +96,7 @@ bool runner_hand_over(struct runner *rn, struct err *err)
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		struct run_slot *slot = rn->slots[i];
 
-		if (slot->lease == NULL || !(rn->launches || slot_goes_on(rn, slot)))
+		if (slot->lease == NULL || !(rn->launches || slot->is_taken_over))
 			continue;
 		if (rn->turn.slot == slot)
 			turn_abandon(rn);
@@ -136,7 +136,7 @@ void runner_leave_processes(struct runner *rn, bool interrupts)
 		folder_refresh(rn, slot, true);
 		slot->is_interrupted = slot_is_launched(slot);
 		if (slot->is_interrupted)
-			kill((pid_t)slot->launched_pid, SIGTERM);
+			kill((pid_t)slot->launched_pid, SIGINT);
 	}
 	for (size_t i = 0; i < rn->n_slots; i++)
 		await_process(rn, rn->slots[i], deadline);

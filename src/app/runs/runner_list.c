@@ -138,7 +138,7 @@ static struct run_entry entry_of(const struct runner *rn, const struct run_slot 
 		.run = slot->run,
 		.is_withdrawn = slot->refusal.code == ERR_TIMEOUT && !slot->is_only_saved,
 		.is_only_saved = slot->refusal.code == ERR_TIMEOUT && slot->is_only_saved,
-		.goes_on = slot_goes_on(rn, slot),
+		.is_taken_over = slot->is_taken_over,
 		.awaits_effect = slot->wait.is_on,
 		.status = slot->driver != NULL ? driver_status(slot->driver) : NULL,
 		.posted = slot->posted_texts != NULL ? &slot->posted : NULL,

@@ -196,17 +196,25 @@ void orders_take(struct runner *rn, struct run_slot *slot)
 	strset_fini(&names);
 }
 
-void orders_hold_back(struct runner *rn, struct run_slot *slot)
+bool order_halts_run(const struct run_order *order)
+{
+	return order->verb == ORDER_PAUSE || order->verb == ORDER_STOP ||
+		order->verb == ORDER_CLOSE || (order->verb == ORDER_CANCEL && order->topic == NULL);
+}
+
+void orders_hold_back(struct runner *rn, struct run_slot *slot, bool is_halted)
 {
 	struct run *run = slot->run;
+	enum run_limit limit = run->limit;
 
-	if (run->mode != RUN_ACTIVE)
-		return;
-	/* A new throttle doesn't resume a run that has lost its driver, so its alarm stays. */
-	if (!rn->launches && slot->earlier_process.name != NULL)
-		run->process = slot->earlier_process;
-	if (run->by_state[PART_WAITING] > 0)
+	if (run->mode == RUN_ACTIVE && run->by_state[PART_WAITING] > 0)
 		obey(rn, slot, &(struct run_order){ .verb = ORDER_STOP }, NULL);
+	if (rn->launches || is_halted)
+		return;
+	slot->is_only_steered = true;
+	run->limit = limit;
+	if (slot->earlier_process.name != NULL)
+		run->process = slot->earlier_process;
 }
 
 /* ---- the sender ---- */
@@ -251,7 +259,9 @@ static bool obey_own(struct runner *rn, struct run_slot *slot, const struct run_
 		return false;
 	}
 	if (is_new_hold && orders[0].verb != ORDER_CONTINUE)
-		orders_hold_back(rn, slot);
+		orders_hold_back(rn, slot, order_halts_run(orders));
+	else if (slot->is_only_steered && order_halts_run(orders))
+		hold_record_process(slot);
 	/* A process that already drives the run shows the failure, and retries with each turn. */
 	if (!slot_save_now(rn, slot) && is_new_hold) {
 		err_set(err, ERR_IO, "%s. Fix the runs folder, and try again", slot->error.text);

@@ -19,7 +19,7 @@ enum { RUNNER_SETTLE_MS = 100 };
 #define REPORT_SUFFIX ".report.txt"
 
 /* What keeps this process from acting. */
-struct lack {
+struct process_fault {
 	struct err why; /* a predicate: "can't reach any broker: ..." */
 	mono_ms since;  /* {0}: it has ended */
 	mono_ms seen;
@@ -29,6 +29,7 @@ struct lack {
 struct holder_wait {
 	bool is_on;
 	bool wants_run;       /* to resume it, so only a takeover ends the wait */
+	bool is_halting;      /* an order pauses, stops or cancels the run */
 	bool needs_throttles; /* a takeover would have to change some */
 	bool is_unreported;   /* the holder is an older kafops, which only saves the order */
 	bool has_taken_run;   /* once is enough, also if the next process fails in the same way */
@@ -60,11 +61,12 @@ struct run_slot {
 	size_t n_sent, cap_sent;
 	struct run_process earlier_process; /* of the run, when this process took it */
 	struct holder_wait wait;
-	struct lack lack;   /* of its requests and saves */
-	bool is_forbidden;  /* its last request that reached a broker */
-	bool is_taken_over; /* from a live process, so the run must go on */
-	bool is_obeying;    /* our own driver has taken an order, and still has requests to send */
-	bool is_leaving;    /* after runner_stop: the driver still sets its last throttle */
+	struct process_fault fault; /* of its requests and saves */
+	bool is_forbidden;          /* its last request that reached a broker */
+	bool is_only_steered; /* this command holds it for a new throttle, and doesn't resume it */
+	bool is_taken_over;   /* from a live process, so the run must go on */
+	bool is_obeying; /* our own driver has taken an order, and still has requests to send */
+	bool is_leaving; /* after runner_stop: the driver still sets its last throttle */
 	struct err refusal;
 	bool is_only_saved; /* with a refusal of ERR_TIMEOUT: the order isn't withdrawn */
 
@@ -121,7 +123,7 @@ struct runner {
 	bool has_news, is_stopped;
 	bool launches; /* other processes drive the runs */
 	struct adoption adoption;
-	struct lack lack; /* of the connections to the cluster */
+	struct process_fault fault; /* of the connections to the cluster */
 };
 
 static inline mono_ms runner_after(const struct runner *rn, dur_ms wait)
@@ -202,6 +204,8 @@ bool hold_check_journal_file(struct err *err);
 bool hold_take(struct runner *rn, struct run_slot *slot, long token, struct err *err);
 /* The same for a slot without a lease, and without closing the run's intents in the journal. */
 bool hold_lock_open(struct runner *rn, struct run_slot *slot, long token, struct err *err);
+/* The next save names this process as the driver. */
+void hold_record_process(struct run_slot *slot);
 /* Not during the slot's turn. */
 void hold_release(struct runner *rn, struct run_slot *slot);
 /* Like hold_release, but forgets what isn't saved. */
@@ -224,8 +228,10 @@ bool orders_give(struct runner *rn, struct run_slot *slot, struct run_order *ord
 	struct err *err);
 /* Takes the orders of other processes. */
 void orders_take(struct runner *rn, struct run_slot *slot);
-/* After taking a run that no process drove: the operator hasn't asked for more partitions. */
-void orders_hold_back(struct runner *rn, struct run_slot *slot);
+/* After taking a run that no process drove: the operator hasn't asked for more partitions.
+ * `is_halted`: the operator has paused, stopped or cancelled the run, which ends its alarm. */
+void orders_hold_back(struct runner *rn, struct run_slot *slot, bool is_halted);
+bool order_halts_run(const struct run_order *order);
 /* Takes the holder's answers to our orders. */
 void orders_take_answers(struct runner *rn, struct run_slot *slot);
 /* False: there was none to withdraw. */
@@ -236,6 +242,8 @@ bool orders_read_one(const json_t *item, struct run_order *order, struct err *er
 
 /* runner_wait.c. Begins to wait for the holder. Without an order, this process wants the run. */
 void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order *order);
+/* This process has lost the run before its orders were in force. */
+void wait_for_successor(struct runner *rn, struct run_slot *slot);
 void wait_follow(struct runner *rn, struct run_slot *slot);
 /* Sets slot->refusal. True: an order is withdrawn. */
 bool wait_give_up(struct runner *rn, struct run_slot *slot);
@@ -245,16 +253,16 @@ bool takeover_is_possible(const struct runner *rn, const struct run_slot *slot);
 /* False: the holder keeps its run. If it shouldn't, slot->wait.obstacle says why. */
 bool takeover_try(struct runner *rn, struct run_slot *slot);
 
-/* runner_lack.c */
-void lack_follow(struct runner *rn);
-void lack_take_outcome(
+/* runner_faults.c */
+void fault_follow(struct runner *rn);
+void fault_take_outcome(
 	struct runner *rn, struct run_slot *slot, const struct command *cm, const char *refusal);
 /* NULL unless it has lasted, so that another process may take over. */
-const struct lack *lack_of_driver(const struct runner *rn, const struct run_slot *slot);
-bool lack_has_unreachable_broker(const struct runner *rn);
-bool lack_is_alarming(const struct runner *rn, const struct lack *lack);
+const struct process_fault *fault_of_driver(const struct runner *rn, const struct run_slot *slot);
+bool fault_has_unreachable_broker(const struct runner *rn);
+bool fault_is_alarming(const struct runner *rn, const struct process_fault *fault);
 /* False: this process couldn't drive a run now. */
-bool lack_check_own(const struct runner *rn, struct err *err);
+bool fault_check_own(const struct runner *rn, struct err *err);
 
 /* runner_status.c */
 void status_post(const struct runner *rn, struct run_slot *slot);
@@ -263,8 +271,6 @@ void status_forget(struct run_slot *slot);
 
 /* runner_launch.c. True: the holder is a process that we have started. */
 bool slot_is_launched(const struct run_slot *slot);
-/* This batch command has taken the run over, and will hand it to a new process. */
-bool slot_goes_on(const struct runner *rn, const struct run_slot *slot);
 void launch_refresh_mark(struct run_slot *slot);
 void launch_follow_reading(struct runner *rn);
 

@@ -15,7 +15,7 @@ static const struct {
 	{ "giving_way", offsetof(struct driver_status, is_giving_way) },
 	{ "measuring", offsetof(struct driver_status, is_measuring) },
 	{ "reading", offsetof(struct driver_status, is_reading) },
-	{ "cut_off", offsetof(struct driver_status, is_cut_off) },
+	{ "cannot_act", offsetof(struct driver_status, cannot_act) },
 	{ "lacks_access", offsetof(struct driver_status, lacks_access) },
 	{ "failed", offsetof(struct driver_status, has_failed) },
 };
@@ -53,18 +53,19 @@ void status_post(const struct runner *rn, struct run_slot *slot)
 {
 	struct driver_status status = *driver_status(slot->driver);
 	const char *error = cluster_connect_error(session_cluster(rn->op->ss));
-	const struct lack *lack = rn->adoption.is_reading ? NULL : lack_of_driver(rn, slot);
+	const struct process_fault *fault =
+		rn->adoption.is_reading ? NULL : fault_of_driver(rn, slot);
 	SCOPED_STRBUF(blocker);
 	SCOPED_STRBUF(text);
 
 	status.lacks_access =
-		status.lacks_throttle && (slot->is_forbidden || lack_has_unreachable_broker(rn));
-	if (lack) {
-		strbuf_printf(&blocker, "The run's process %s%s It keeps trying.", lack->why.text,
-			str_ends(lack->why.text, ".") ? "" : ".");
+		status.lacks_throttle && (slot->is_forbidden || fault_has_unreachable_broker(rn));
+	if (fault) {
+		strbuf_printf(&blocker, "The run's process %s%s It keeps trying.", fault->why.text,
+			str_ends(fault->why.text, ".") ? "" : ".");
 		status.blocker = blocker.s;
-		status.is_cut_off = true;
-		status.has_failed = lack_is_alarming(rn, lack);
+		status.cannot_act = true;
+		status.has_failed = fault_is_alarming(rn, fault);
 	}
 	if (slot->error.code != ERR_NONE) {
 		status.blocker = slot->error.text;
@@ -79,7 +80,7 @@ void status_post(const struct runner *rn, struct run_slot *slot)
 			"The run's process can't read the cluster, and keeps trying: %s",
 			error ? error : "no answer yet");
 		status.blocker = blocker.s;
-		status.is_cut_off = status.has_failed = true;
+		status.cannot_act = status.has_failed = true;
 	}
 	write_status(&status, &text);
 	if (keep_notice(slot, text.s))

@@ -11,11 +11,11 @@ static const char *cause_of_takeover(const struct runner *rn, const struct run_s
 		return "That process was suspended, or didn't renew its lock.";
 	if (slot->posted_texts == NULL)
 		return NULL;
-	if (slot->posted.is_cut_off)
+	if (slot->posted.cannot_act)
 		return "That process couldn't act.";
 	bool blocks_order = slot->posted.lacks_access && slot->run->has_open_order;
 
-	if (blocks_order && !lack_has_unreachable_broker(rn))
+	if (blocks_order && !fault_has_unreachable_broker(rn))
 		return "That process couldn't change all throttles.";
 	return NULL;
 }
@@ -29,7 +29,7 @@ bool takeover_is_possible(const struct runner *rn, const struct run_slot *slot)
 
 /* ---- the rights of this login ---- */
 
-/* Kafka checks each operation on each topic, so only the first topics stand for the rest. */
+/* Asks for only a few topics, because Kafka checks each operation on each topic. */
 static void ask_rights(struct runner *rn, struct run_slot *slot)
 {
 	enum { TOPICS_MAX = 50 };
@@ -87,7 +87,7 @@ static bool may_take_over(struct runner *rn, struct run_slot *slot, long token, 
 {
 	if (token == 0)
 		return err_set(err, ERR_REFUSED, "that process is an older kafops");
-	return lack_check_own(rn, err) && hold_check_journal_file(err) &&
+	return fault_check_own(rn, err) && hold_check_journal_file(err) &&
 		check_rights(rn, slot, err);
 }
 
@@ -98,8 +98,7 @@ bool takeover_try(struct runner *rn, struct run_slot *slot)
 	err_init(&slot->wait.obstacle);
 	if (!cause_of_takeover(rn, slot))
 		return false;
-	/* The token first: it then belongs to the holder whose state follows, or to an earlier one.
-	 */
+	/* The token comes first, so that it never belongs to a later holder. */
 	long token = lease_token_at(slot_path(slot, "lock", path));
 
 	folder_refresh(rn, slot, false);

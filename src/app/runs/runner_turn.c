@@ -109,7 +109,7 @@ void turn_review_lock(struct runner *rn)
 	if (turn->lease == NULL || turn->stage != TURN_SENDING ||
 		turn->sent_at.ms > runner_after(rn, -HOLD_MS).ms)
 		return;
-	if (lack_of_driver(rn, turn->slot) == NULL) {
+	if (fault_of_driver(rn, turn->slot) == NULL) {
 		lease_renew(turn->lease, NULL);
 		return;
 	}
@@ -163,7 +163,7 @@ static void end_command(
 	bool is_throttle = command_has_settings(cm);
 
 	driver_sent(slot->driver, &fa, cm, journal_id, refusal);
-	lack_take_outcome(rn, slot, cm, refusal);
+	fault_take_outcome(rn, slot, cm, refusal);
 	/* The next turn may be that of another run of this process. */
 	if (fa.n_others > 0 && is_throttle)
 		rn->turn.settled = runner_after(rn, RUNNER_SETTLE_MS);

@@ -21,11 +21,18 @@ void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order
 		*wait = (struct holder_wait){ .is_on = true };
 	wait->wants_run = order == NULL;
 	wait->needs_throttles |= changes_rates || (!ends_moves && slot->run->n_rates > 0);
-	wait->is_unreported = changes_rates && lease_token_at(slot_path(slot, "lock", path)) == 0;
+	wait->is_halting |= order && order_halts_run(order);
+	wait->is_unreported |= changes_rates && lease_token_at(slot_path(slot, "lock", path)) == 0;
 	wait->has_taken_run = false;
 	err_init(&slot->refusal);
 	renew_patience(rn, slot);
 	rn->has_news = true;
+}
+
+void wait_for_successor(struct runner *rn, struct run_slot *slot)
+{
+	slot->wait = (struct holder_wait){ .is_on = true, .has_taken_run = true };
+	renew_patience(rn, slot);
 }
 
 static void end_wait(struct runner *rn, struct run_slot *slot)
@@ -61,8 +68,12 @@ bool wait_give_up(struct runner *rn, struct run_slot *slot)
 	if (is_withdrawn)
 		strbuf_printf(&text, "The request is withdrawn, because %s didn't take it.",
 			slot->holder[0] != '\0' ? slot->holder : "the run's process");
+	else if (slot->n_sent > 0)
+		strbuf_printf(&text, "kafops can't withdraw the request, because %s is reading it.",
+			slot->holder);
 	else if (slot->wait.wants_run)
-		strbuf_printf(&text, "Run %s stays with %s.", slot->id, slot->holder);
+		strbuf_printf(
+			&text, "Run %s isn't resumed, and stays with %s.", slot->id, slot->holder);
 	else
 		strbuf_printf(&text, "Run %s has saved the request, but it isn't in force yet.",
 			slot->id);
@@ -85,7 +96,7 @@ static bool take_free_run(struct runner *rn, struct run_slot *slot)
 		return false;
 	if (hold_take(rn, slot, 0, &why)) {
 		if (!slot->wait.wants_run)
-			orders_hold_back(rn, slot);
+			orders_hold_back(rn, slot, slot->wait.is_halting);
 		return true;
 	}
 	if (why.code != ERR_REFUSED) {
@@ -144,8 +155,7 @@ void wait_follow(struct runner *rn, struct run_slot *slot)
 		slot->is_only_saved = true;
 		err_set(&slot->refusal, ERR_TIMEOUT,
 			"Run %s has saved the request. Its process is an older kafops, which "
-			"doesn't "
-			"report when a request is in force. Check with kafops throttles.",
+			"doesn't report the effect. Check with kafops throttles.",
 			slot->id);
 	}
 	end_wait(rn, slot);

@@ -220,7 +220,7 @@ static void check_runs(struct waiting *wa)
 		const struct run_entry *entry = &runs->v[i];
 		const struct run_part *part = open_run_part(job, entry);
 
-		if (part && run_entry_is_working(entry))
+		if (part && run_entry_has_driver(entry))
 			add_pending(wa, NULL, open_run_text(job, entry));
 		else if (part && open_run_counts(entry))
 			add_failed(wa, NULL, open_run_text(job, entry));
@@ -259,7 +259,8 @@ static void check_named_run(struct waiting *wa)
 	if (wa->run_id)
 		entry = run_entry_named(job->world.facts.runs, wa->run_id);
 	if (!entry || !entry->run)
-		entry = runner_find(job->world.runner, job->opt->run, &err);
+		entry = runner_find(
+			job->world.runner, wa->run_id ? wa->run_id : job->opt->run, &err);
 	if (!entry) {
 		wa->has_no_subject = true;
 		add_failed(wa, NULL, arena_strdup(job->ar, err.text));
@@ -269,7 +270,7 @@ static void check_named_run(struct waiting *wa)
 		wa->run_id = mem_strdup(entry->id);
 	const struct run *run = entry->run;
 
-	if (run_entry_is_working(entry))
+	if (run_entry_has_driver(entry))
 		add_pending(wa, NULL, open_run_text(job, entry));
 	else if (run_entry_is_open(entry))
 		add_failed(wa, NULL, open_run_text(job, entry));

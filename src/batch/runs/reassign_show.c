@@ -43,7 +43,7 @@ int reassign_verify(struct reassign *re)
 		const struct run_entry *owner = set_owner(re, row);
 
 		/* A live run will still send the partition, or change its log dir. */
-		if (found.state == PART_FAILED && owner && run_entry_is_working(owner) &&
+		if (found.state == PART_FAILED && owner && run_entry_has_driver(owner) &&
 			!row->part->is_cancelling && row->part->state < PART_DONE &&
 			ids_same(row->target.replicas, row->target.n_replicas,
 				row->part->target.replicas, row->part->target.n_replicas))
@@ -135,7 +135,7 @@ const char *reassign_run_state(const struct run_entry *entry)
 {
 	if (!run_entry_is_open(entry) || entry->is_stalled || entry->run->mode == RUN_PAUSED)
 		return run_entry_state(entry).text;
-	if (!run_entry_is_working(entry))
+	if (!run_entry_has_driver(entry))
 		return "interrupted";
 	return entry->run->mode == RUN_ACTIVE ? "running" : run_mode_names[entry->run->mode];
 }

@@ -81,7 +81,8 @@ static void note_orders(struct reassign *re, const struct run *run)
 	struct order_list orders = orders_of(re->opt);
 
 	for (size_t i = 0; i < orders.n; i++)
-		batch_note(re->job, "%s %s.", re->opt->execute ? "In force:" : "This would",
+		batch_note(re->job,
+			re->opt->execute ? "The request to %s is in force." : "This would %s.",
 			run_order_text(&orders.v[i], re->ar));
 	const char *reading = lag_limit_reading(re->opt->plan.give_way, re->ar);
 
@@ -225,8 +226,10 @@ static int resume(struct reassign *re, const char *id)
 
 		if (status != EXIT_DONE)
 			return status;
-		if (entry && entry->refusal)
-			return reassign_refuse(re, "the run has a driver. %s", entry->refusal);
+		if (entry && entry->refusal) {
+			batch_warn(re->job, "%s", entry->refusal);
+			return EXIT_REFUSED;
+		}
 		if (!runner_resume(re->runner, id, &err))
 			return reassign_fail(re, &err);
 	}
@@ -249,7 +252,7 @@ int reassign_resume(struct reassign *re)
 		reassign_warn_unmet(re, entry->run);
 		return reassign_status(entry->run, DRIVER_ENDED);
 	}
-	if (entry->held == HELD_BY_OTHER && !run_entry_is_unable(entry))
+	if (entry->held == HELD_BY_OTHER && !run_entry_allows_takeover(entry))
 		return reassign_refuse(re, "%s drives run %s. To steer the run, use --control.",
 			entry->holder, id);
 	if (!re->opt->execute)
@@ -268,7 +271,7 @@ static bool is_last_driver(const struct reassign *re)
 	const struct run_list *list = runner_list(re->runner);
 
 	for (size_t i = 0; i < list->n; i++)
-		if (list->v[i].held == HELD_BY_US && !list->v[i].goes_on)
+		if (list->v[i].held == HELD_BY_US && !list->v[i].is_taken_over)
 			return true;
 	return false;
 }
@@ -276,6 +279,13 @@ static bool is_last_driver(const struct reassign *re)
 static bool is_closed(const struct reassign *re)
 {
 	return is_late(re) || (is_carried_out(re) && !is_last_driver(re));
+}
+
+static int warn_only_saved(struct reassign *re, const struct run_entry *entry)
+{
+	batch_warn(re->job, "Run %s has saved the request, but it isn't in force yet. To check: %s",
+		entry->id, reassign_other_command(re, "reassign --runs"));
+	return EXIT_IN_PROGRESS;
 }
 
 /* For a run that this process has driven. */
@@ -298,11 +308,7 @@ static int status_of_own(struct reassign *re, const struct run_entry *entry)
 			"previous rate. Fix the cause, and repeat this command.");
 		return EXIT_SOME_FAILED;
 	}
-	if (!entry->has_orders)
-		return EXIT_DONE;
-	batch_warn(re->job, "Run %s has saved the request, but it isn't in force yet. To check: %s",
-		entry->id, reassign_other_command(re, "reassign --runs"));
-	return EXIT_IN_PROGRESS;
+	return entry->has_orders ? warn_only_saved(re, entry) : EXIT_DONE;
 }
 
 static int status_of_refusal(struct reassign *re, const struct run_entry *entry)
@@ -348,7 +354,7 @@ static int end_orders(struct reassign *re, int status)
 			of_run = status_of_own(re, entry);
 		if (of_run != EXIT_DONE)
 			worst = of_run;
-		if (entry->status && entry->run && !entry->goes_on)
+		if (entry->status && entry->run && !entry->is_taken_over)
 			reassign_leave(re, entry);
 	}
 	if (!hand_over(re))
@@ -383,9 +389,11 @@ int reassign_control(struct reassign *re)
 		return reassign_follow(re, id);
 	status = end_orders(re, reassign_wait(re, re->opt->closes ? is_closed : is_carried_out));
 	entry = reassign_find(re, id);
-	if (entry && status == EXIT_DONE)
+	if (!entry)
+		return EXIT_FAILED;
+	if (status == EXIT_DONE)
 		note_orders(re, entry->run);
-	if (entry && re->opt->output != OUTPUT_TABLE)
+	if (re->opt->output != OUTPUT_TABLE)
 		reassign_add_run(re, entry->run);
 	return status;
 }

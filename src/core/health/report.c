@@ -141,7 +141,7 @@ bool health_run_is_unfinished(const struct run_entry *entry)
 {
 	if (!entry->run || entry->run->ended_at.ms != 0)
 		return false;
-	return !run_entry_is_working(entry) || entry->is_stalled ||
+	return !run_entry_has_driver(entry) || entry->is_stalled ||
 		entry->run->mode == RUN_PAUSED || run_entry_failure(entry);
 }
 
@@ -162,7 +162,7 @@ static void find_runs(struct survey *su)
 	for (size_t i = 0; runs && i < runs->n; i++) {
 		const struct run_entry *entry = &runs->v[i];
 		struct run_alarm alarm = run_alarm_of(entry, su->ar);
-		bool is_driven = run_entry_is_working(entry) && !entry->is_stalled &&
+		bool is_driven = run_entry_has_driver(entry) && !entry->is_stalled &&
 			!run_entry_failure(entry);
 
 		if (alarm.cause)

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A run needs a person if it has no working driver, or waits at a limit. A person's order is quiet.
- */
+/* Decides whether a run needs a person. */
 #include "core/run/alarm.h"
 
 static struct run_alarm alarm_of_limit(const struct run_entry *entry)
@@ -56,7 +55,7 @@ struct run_alarm run_alarm_of(const struct run_entry *entry, struct arena *ar)
 
 	if (!run || run->ended_at.ms)
 		return (struct run_alarm){ 0 };
-	if (!run_entry_is_working(entry) && run->process.name)
+	if (!run_entry_has_driver(entry) && run->process.name)
 		return alarm_of_lost_process(&run->process, ar);
 	if (entry->is_stalled)
 		return (struct run_alarm){ .cause = "driver-stalled",

@@ -13,7 +13,7 @@ size_t run_name_length(const char *id)
 	return len > stamp && str_starts(id + len - stamp, "-2") ? len - stamp : len;
 }
 
-bool run_entry_is_working(const struct run_entry *entry)
+bool run_entry_has_driver(const struct run_entry *entry)
 {
 	if (entry->run == NULL || entry->run->ended_at.ms != 0)
 		return false;
@@ -41,9 +41,9 @@ const char *run_entry_failure(const struct run_entry *entry)
 	return status && status->has_failed ? status->blocker : NULL;
 }
 
-bool run_entry_is_unable(const struct run_entry *entry)
+bool run_entry_allows_takeover(const struct run_entry *entry)
 {
-	return entry->is_stalled || (entry->posted && entry->posted->is_cut_off);
+	return entry->is_stalled || (entry->posted && entry->posted->cannot_act);
 }
 
 const struct run_entry *run_list_owner(

@@ -198,6 +198,8 @@ static bool put_claim(const struct lease *lease, bool expires_here, struct err *
 		return teamfile_fail("lock", lease->path, err);
 	if (!is_free(lease->fd, lease->path, expires_here, err))
 		return false;
+	if (is_replaced(lease->fd))
+		return err_set(err, ERR_REFUSED, "another process");
 	str_printf(line, sizeof(line), "%ld %ld %s\n%d", (long)getpid(), lease->token,
 		this_host(host), LEASE_VERSION);
 	return (lock_byte(lease->fd, lease->token, F_WRLCK) && write_line(lease->fd, line) &&

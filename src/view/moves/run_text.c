@@ -80,7 +80,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 		return cell_of(CELL_DEGRADED, "stalled");
 	if (run->mode == RUN_PAUSED)
 		return cell_of(CELL_DEGRADED, run->has_open_order ? "pausing" : "paused");
-	if (!run_entry_is_working(entry))
+	if (!run_entry_has_driver(entry))
 		return cell_of(CELL_DEGRADED,
 			run->mode == RUN_STOPPING && run_count_started(run) == 0 ? "stopped"
 										 : "unfinished");

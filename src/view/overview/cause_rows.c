@@ -566,7 +566,7 @@ static struct cause_text run_unfinished(
 		text.state = alarm.brief;
 		text.detail = alarm.detail;
 	}
-	if (alarm.cause && !run_entry_is_working(entry) && health_run_throttles(entry))
+	if (alarm.cause && !run_entry_has_driver(entry) && health_run_throttles(entry))
 		text.detail = arena_printf(wr->ar, "%s Its throttles are still set.", alarm.detail);
 	if (entry->is_stalled && entry->holder) {
 		text.step =

@@ -27,7 +27,7 @@ static const char *next_text(
 
 	if (entry->is_stalled)
 		return run_stalled_text(entry, view->page.text);
-	if (run_entry_is_unable(entry))
+	if (run_entry_allows_takeover(entry))
 		return "If you steer or resume the run, a new process takes over.";
 	if (status && status->has_full_dir)
 		return "{Cancel-full} to cancel the copies into the full disk, or free space and "
@@ -133,7 +133,7 @@ static void put_errors(struct view *view, const struct run *run)
 
 static bool shows_blocker(const struct run *run, const struct driver_status *status)
 {
-	if (status->is_cut_off || status->has_full_dir)
+	if (status->cannot_act || status->has_full_dir)
 		return true;
 	return !status->is_giving_way && (run->mode != RUN_PAUSED || run->has_open_order);
 }

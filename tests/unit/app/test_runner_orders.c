@@ -261,6 +261,24 @@ static void a_new_throttle_leaves_the_alarm_of_a_dead_driver(void **state)
 	pass(&bob, 5000);
 	assert_false(runner_is_busy(bob.rn));
 	assert_true(run_needs_person(first(&bob)));
+	order(&bob, (struct run_order){ ORDER_THROTTLE, .rate = 6000000 });
+	pass(&bob, 5000);
+	assert_true(run_needs_person(first(&bob)));
+	order(&bob, (struct run_order){ .verb = ORDER_STOP });
+	pass(&bob, 5000);
+	assert_false(run_needs_person(first(&bob)));
+}
+
+static void an_order_stays_pending_if_its_giver_loses_the_run(void **state)
+{
+	start(&ann, "one", 0);
+	order(&ann, (struct run_order){ .verb = ORDER_PAUSE });
+	scratch_write(FOLDER "one.json.d/lock", "4711 999 ops-elsewhere\n2");
+	pass(&ann, 1000);
+	assert_int_equal(first(&ann)->held, HELD_BY_OTHER);
+	assert_true(first(&ann)->awaits_effect);
+	pass(&ann, 30000);
+	assert_true(first(&ann)->is_only_saved);
 }
 
 static void fail_each_request(struct user *user, dur_ms time, int kafka_error)
@@ -284,9 +302,9 @@ static void a_driver_whose_logins_fail_says_so_although_it_still_reads(void **st
 {
 	start(&ann, "one", 0);
 	fail_each_request(&ann, 3000, 0);
-	assert_false(run_entry_is_unable(first(&bob)));
+	assert_false(run_entry_allows_takeover(first(&bob)));
 	fail_each_request(&ann, 4000, 0);
-	assert_true(run_entry_is_unable(first(&bob)));
+	assert_true(run_entry_allows_takeover(first(&bob)));
 	assert_false(run_needs_person(first(&bob)));
 	fail_each_request(&ann, 10000, 0);
 	assert_has(run_entry_failure(first(&bob)), "can't send its requests: no Kerberos ticket");
@@ -296,7 +314,7 @@ static void a_driver_whose_logins_fail_says_so_although_it_still_reads(void **st
 	answer(&ann);
 	pass(&ann, 200);
 	pass(&bob, 1000);
-	assert_false(run_entry_is_unable(first(&bob)));
+	assert_false(run_entry_allows_takeover(first(&bob)));
 	assert_null(runner_connection_error(ann.rn));
 }
 
@@ -307,7 +325,7 @@ static void a_request_that_kafka_lacks_is_no_fault_of_the_driver(void **state)
 	start(&ann, "one", 0);
 	for (int seconds = 0; seconds < 15; seconds++) {
 		fail_each_request(&ann, 1000, UNSUPPORTED_VERSION);
-		assert_false(run_entry_is_unable(first(&bob)));
+		assert_false(run_entry_allows_takeover(first(&bob)));
 	}
 }
 
@@ -368,6 +386,7 @@ UNIT_MAIN()
 		TEST(a_confirmed_cancel_of_a_run_includes_its_waiting_partitions),
 		TEST(an_order_names_its_account_in_the_run_and_in_the_journal),
 		TEST(a_new_throttle_leaves_the_alarm_of_a_dead_driver),
+		TEST(an_order_stays_pending_if_its_giver_loses_the_run),
 		TEST(a_driver_whose_logins_fail_says_so_although_it_still_reads),
 		TEST(a_request_that_kafka_lacks_is_no_fault_of_the_driver),
 		TEST(a_stalled_holder_on_another_host_loses_its_run_to_an_order),

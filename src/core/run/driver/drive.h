@@ -263,7 +263,7 @@ struct driver {
 	unsigned n_orders;         /* that change rates */
 	unsigned n_repairs;        /* of throttles that were exceeded */
 	unsigned rate_order;       /* rises with each order that the rates must follow */
-	bool lacks_rate; /* in this step: a live broker hasn't applied the last such order */
+	bool is_order_pending; /* in this step: a live broker hasn't applied the last such order */
 	size_t n_restoring, n_unrestorable; /* settings, in this step */
 };
 

@@ -222,7 +222,7 @@ static bool obey(struct driver *dr, const struct run_order *order, struct err *e
 		return err_set(err, ERR_REFUSED, "Run %s is being cancelled.", dr->run->id);
 	if (order->verb == ORDER_CONTINUE)
 		return go_on(dr, err);
-	dr->run->limit = LIMIT_NONE; /* the operator halts the run now, and no full disk */
+	dr->run->limit = LIMIT_NONE; /* a person has now halted the run, so the alarm ends */
 	dr->n_orders += order->verb == ORDER_PAUSE;
 	if (order->verb == ORDER_PAUSE)
 		set_mode(dr, RUN_PAUSED, "Paused.");
@@ -278,7 +278,7 @@ static bool lacks_entry(const struct driver *dr, const struct task *task)
 
 void orders_follow(struct driver *dr)
 {
-	if (!dr->run->has_open_order || dr->lacks_rate)
+	if (!dr->run->has_open_order || dr->is_order_pending)
 		return;
 	for (size_t t = 0; t < dr->n_tasks; t++)
 		if (dr->tasks[t]->part->is_cancelling ||
@@ -294,6 +294,6 @@ void driver_take_over(struct driver *dr, const struct run_facts *fa, const char 
 	struct run *run = dr->run;
 
 	run->unanswered_at = wall_latest(run->unanswered_at, run->sent_at);
-	run_note(run, fa->now, SEVERITY_WARNING, "A process of %s has taken over from %s. %s", user,
+	run_note(run, fa->now, SEVERITY_WARNING, "%s has taken over the run from %s. %s", user,
 		holder, cause);
 }

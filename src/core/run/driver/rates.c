@@ -435,7 +435,7 @@ static void follow_order(struct driver *dr, const struct rate_view *rv, bool is_
 	if (is_in_force)
 		rv->memo->in_force_for = dr->rate_order;
 	if (rv->br && rv->br->up && rv->memo->in_force_for != dr->rate_order)
-		dr->lacks_rate = true;
+		dr->is_order_pending = true;
 }
 
 /* `needed` is 0 if no throttled copy goes to the broker. */
@@ -599,7 +599,7 @@ void rates_reconcile(struct driver *dr, struct command *cm)
 	struct rate_shares sh, sent;
 
 	dr->late_broker = BROKER_NONE;
-	dr->lacks_rate = false;
+	dr->is_order_pending = false;
 	/* The rates must hold before and after the next partitions start. */
 	schedule_shares(dr, &sh, true);
 	schedule_shares(dr, &sent, false);

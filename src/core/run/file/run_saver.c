@@ -113,8 +113,7 @@ enum run_save_kind run_saver_next(
 			saver->fields = mem_zalloc(count_fields() * sizeof(*saver->fields));
 		put_changes(saver, run, out);
 		saver->appended_bytes += out->len;
-		/* This limit doubles the bytes that are written, and at most those that are read.
-		 */
+		/* A rewrite at this size at most doubles the bytes written and read. */
 		if (saver->appended_bytes <= saver->whole_bytes)
 			return RUN_SAVE_CHANGES;
 		strbuf_clear(out);

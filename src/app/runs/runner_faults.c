@@ -44,11 +44,11 @@ static bool check_cluster(const struct cluster *cl, struct err *err)
 	return true;
 }
 
-static void record(const struct runner *rn, struct lack *lack, const struct err *why)
+static void record(const struct runner *rn, struct process_fault *fault, const struct err *why)
 {
-	lack->why = *why;
-	lack->seen = runner_after(rn, 0);
-	lack->since = mono_earliest(lack->since, lack->seen);
+	fault->why = *why;
+	fault->seen = runner_after(rn, 0);
+	fault->since = mono_earliest(fault->since, fault->seen);
 }
 
 static dur_ms age_of(const struct runner *rn, mono_ms at)
@@ -56,27 +56,26 @@ static dur_ms age_of(const struct runner *rn, mono_ms at)
 	return mono_since(runner_after(rn, 0), at);
 }
 
-void lack_follow(struct runner *rn)
+void fault_follow(struct runner *rn)
 {
 	struct err why = { 0 };
 
 	if (check_cluster(session_cluster(rn->op->ss), &why))
-		rn->lack.since.ms = 0;
+		rn->fault.since.ms = 0;
 	else
-		record(rn, &rn->lack, &why);
+		record(rn, &rn->fault, &why);
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		struct run_slot *slot = rn->slots[i];
 		bool is_trying = rn->turn.slot == slot && rn->turn.stage == TURN_SENDING;
 
-		/* ERR_REFUSED is the wait for the folder's lock, which no other process could skip.
-		 */
+		/* ERR_REFUSED is the wait for the folder's lock, which is the same for all. */
 		if (slot->lease && slot->error.code != ERR_NONE &&
 			slot->error.code != ERR_REFUSED) {
 			err_set(&why, ERR_IO, "can't use the runs folder: %s", slot->error.text);
-			record(rn, &slot->lack, &why);
+			record(rn, &slot->fault, &why);
 		}
-		if (!is_trying && age_of(rn, slot->lack.seen) > RETRIED_MS)
-			slot->lack.since.ms = 0;
+		if (!is_trying && age_of(rn, slot->fault.seen) > RETRIED_MS)
+			slot->fault.since.ms = 0;
 	}
 }
 
@@ -98,22 +97,22 @@ static bool is_forbidden(const struct command *cm)
 	return false;
 }
 
-void lack_take_outcome(
+void fault_take_outcome(
 	struct runner *rn, struct run_slot *slot, const struct command *cm, const char *refusal)
 {
 	struct err why = { 0 };
 
 	if (!refusal && !is_undelivered(cm)) {
-		slot->lack.since.ms = 0;
+		slot->fault.since.ms = 0;
 		slot->is_forbidden = is_forbidden(cm);
 		return;
 	}
 	err_set(&why, refusal ? ERR_IO : ERR_NET, "can't send its requests: %s",
 		refusal ? refusal : command_item_why(cm->items));
-	record(rn, &slot->lack, &why);
+	record(rn, &slot->fault, &why);
 }
 
-bool lack_has_unreachable_broker(const struct runner *rn)
+bool fault_has_unreachable_broker(const struct runner *rn)
 {
 	const struct cluster *cl = session_cluster(rn->op->ss);
 
@@ -132,37 +131,37 @@ static dur_ms grace_of(const struct cluster *cl)
 	return GRACE_MS;
 }
 
-const struct lack *lack_of_driver(const struct runner *rn, const struct run_slot *slot)
+const struct process_fault *fault_of_driver(const struct runner *rn, const struct run_slot *slot)
 {
 	dur_ms grace = grace_of(session_cluster(rn->op->ss));
 
-	if (rn->lack.since.ms && age_of(rn, rn->lack.since) >= grace)
-		return &rn->lack;
-	if (slot->lack.since.ms && age_of(rn, slot->lack.since) >= GRACE_MS)
-		return &slot->lack;
+	if (rn->fault.since.ms && age_of(rn, rn->fault.since) >= grace)
+		return &rn->fault;
+	if (slot->fault.since.ms && age_of(rn, slot->fault.since) >= GRACE_MS)
+		return &slot->fault;
 	return NULL;
 }
 
-bool lack_is_alarming(const struct runner *rn, const struct lack *lack)
+bool fault_is_alarming(const struct runner *rn, const struct process_fault *fault)
 {
-	return age_of(rn, lack->since) >= ALARM_MS;
+	return age_of(rn, fault->since) >= ALARM_MS;
 }
 
 /* After a fault that both processes have seen, the driver gets the time to recover too. */
-bool lack_check_own(const struct runner *rn, struct err *err)
+bool fault_check_own(const struct runner *rn, struct err *err)
 {
-	if (rn->lack.seen.ms && age_of(rn, rn->lack.seen) < GRACE_MS)
-		return err_set(err, ERR_REFUSED, "it %s", rn->lack.why.text);
+	if (rn->fault.seen.ms && age_of(rn, rn->fault.seen) < GRACE_MS)
+		return err_set(err, ERR_REFUSED, "it %s", rn->fault.why.text);
 	return true;
 }
 
 const char *runner_connection_error(const struct runner *rn)
 {
 	for (size_t i = 0; i < rn->n_slots; i++) {
-		const struct lack *lack = &rn->slots[i]->lack;
+		const struct process_fault *fault = &rn->slots[i]->fault;
 
-		if (lack->since.ms && lack->why.code == ERR_NET)
-			return lack->why.text;
+		if (fault->since.ms && fault->why.code == ERR_NET)
+			return fault->why.text;
 	}
 	return NULL;
 }
