@@ -11,11 +11,14 @@
  * restores its throttles gives its last partition. An ended run gives NULL.
  */
 const struct run_part *open_run_part(struct batch_job *job, const struct run_entry *entry);
-/* False: a person has interrupted or stopped the run, or it has ended. */
-bool open_run_counts(const struct run_entry *entry);
+/*
+ * For a list that has no move of the run: the partition that stands for it, with a warning if
+ * open_runs_report has none. NULL also if a person has interrupted or stopped the run.
+ */
+const struct run_part *open_run_stand_in(struct batch_job *job, const struct run_entry *entry);
 /* "run ID is paused: 3 of 12 done", with the cause if the run needs a person. It is in job->ar. */
 const char *open_run_text(struct batch_job *job, const struct run_entry *entry);
-/* Names each run that has an open_run_part, and each run file that can't be read. */
+/* Warns of runs that need a person or have no process, and of files that can't be read. */
 void open_runs_report(struct batch_job *job);
 
 #endif

@@ -27,11 +27,6 @@ const struct run_part *open_run_part(struct batch_job *job, const struct run_ent
 	return &run->parts[run->n_parts - 1];
 }
 
-bool open_run_counts(const struct run_entry *entry)
-{
-	return run_entry_has_driver(entry) || run_needs_person(entry);
-}
-
 const char *open_run_text(struct batch_job *job, const struct run_entry *entry)
 {
 	struct run_alarm alarm = run_alarm_of(entry, job->ar);
@@ -44,6 +39,18 @@ const char *open_run_text(struct batch_job *job, const struct run_entry *entry)
 		job->ar, "run %s is %s: %s", entry->id, run_entry_state(entry).text, done);
 }
 
+const struct run_part *open_run_stand_in(struct batch_job *job, const struct run_entry *entry)
+{
+	const struct run_part *part = open_run_part(job, entry);
+
+	if (!part || run_needs_person(entry))
+		return part;
+	if (!run_entry_has_driver(entry))
+		return NULL;
+	batch_warn(job, "%s", open_run_text(job, entry));
+	return part;
+}
+
 void open_runs_report(struct batch_job *job)
 {
 	const struct run_list *runs = job->world.facts.runs;
@@ -53,9 +60,9 @@ void open_runs_report(struct batch_job *job)
 
 		if (!open_run_part(job, entry))
 			continue;
-		if (open_run_counts(entry))
+		if (run_needs_person(entry))
 			batch_warn(job, "%s", open_run_text(job, entry));
-		else
+		else if (!run_entry_has_driver(entry))
 			batch_warn(job,
 				"%s. No process drives it, so kafops ignores its remaining "
 				"partitions",

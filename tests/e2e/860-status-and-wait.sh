@@ -74,6 +74,7 @@ ok 'the move of another topic is no reason to wait' exits_with 0 wait --until mo
 ok 'wait follows a run through all its batches' exits_with 0 wait --until moved --for 120
 diag <batch.log
 ok '... to its end' exits_with 0 reassign --verify --reassignment-json-file plan
+ok '... and --run reports its result' exits_with 0 wait --until moved --run "$(items .run reassign --runs)" --for 60
 wait "$run"
 
 # tells_incident COMMAND...: it prints both causes, their topics and their steps, and cuts no line.

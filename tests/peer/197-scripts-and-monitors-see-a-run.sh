@@ -22,7 +22,7 @@ alone reassign --reassignment-json-file plan.json --throttle 100MB --parallel 1 
 ok '--detach prints how to wait' warns 'To wait for its result: kafops wait --until moved --run two-'
 poll has_requests 'change order first=' 1
 is 'a working run is no finding' "$(findings)" '0 []'
-is '... and moves lists only its move' "$(answer_of '[.items[].topic]' moves)" '0 ["first"]'
+is '... and moves lists only its move' "$(answer_of '[.items[].topic, .warnings[]]' moves)" '0 ["first"]'
 
 steer --control two --pause
 arrive first

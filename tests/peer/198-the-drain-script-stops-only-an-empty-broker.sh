@@ -65,4 +65,5 @@ kill -KILL "$(run_processes)"
 end_script
 is 'a killed driver ends the script' "$result" '5 not stopped'
 ok '... at the wait' warns 'has lost its driver'
+is '... and a wait without --run fails too, although Kafka still copies' "$(result_of --for 20s)" '5 false'
 done_testing

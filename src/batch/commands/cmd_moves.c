@@ -127,9 +127,12 @@ static void list_idle_runs(struct batch_job *job)
 
 	for (size_t i = 0; i < runs->n; i++) {
 		const struct run_entry *entry = &runs->v[i];
-		const struct run_part *part = open_run_part(job, entry);
 
-		if (part && open_run_counts(entry) && !lists_move_of(job, entry))
+		if (!run_entry_is_open(entry) || lists_move_of(job, entry))
+			continue;
+		const struct run_part *part = open_run_stand_in(job, entry);
+
+		if (part && !job->opt->watch) /* no event would end the item */
 			json_push(job->items, idle_run_item(job, entry, part));
 	}
 }
@@ -145,8 +148,7 @@ static void list_moves(struct batch_job *job)
 	for (size_t i = 0; (mv = moves_at(all, i)); i++)
 		if (batch_wants_text(job, mv->topic))
 			json_push(job->items, item_of(job, mv));
-	if (!job->opt->watch) /* no event would end such an item */
-		list_idle_runs(job);
+	list_idle_runs(job);
 	open_runs_report(job);
 	warn_unknown(job);
 	const size_t *by_phase = moves_totals(all)->by_phase;

@@ -10,6 +10,7 @@
 #include "core/deletion/deletion.h"
 #include "core/groups/next.h"
 #include "core/health/report.h"
+#include "core/run/alarm.h"
 #include "view/groups/group_text.h"
 #include "view/moves/move_text.h"
 #include "view/moves/run_text.h"
@@ -210,6 +211,20 @@ static const char *result_text(struct batch_job *job, const struct run_entry *en
 	return text;
 }
 
+/* Kafka finishes the moving partitions of such a run, but no process starts the others. */
+static void check_lost_runs(struct waiting *wa)
+{
+	const struct run_list *runs = wa->job->world.facts.runs;
+
+	for (size_t i = 0; i < runs->n; i++) {
+		const struct run_entry *entry = &runs->v[i];
+		bool is_lost = !run_entry_has_driver(entry) && run_needs_person(entry);
+
+		if (is_lost && open_run_part(wa->job, entry))
+			add_failed(wa, NULL, open_run_text(wa->job, entry));
+	}
+}
+
 /* Between two partitions of a run, nothing moves. */
 static void check_runs(struct waiting *wa)
 {
@@ -218,12 +233,9 @@ static void check_runs(struct waiting *wa)
 
 	for (size_t i = 0; i < runs->n; i++) {
 		const struct run_entry *entry = &runs->v[i];
-		const struct run_part *part = open_run_part(job, entry);
 
-		if (part && run_entry_has_driver(entry))
+		if (run_entry_has_driver(entry) && open_run_part(job, entry))
 			add_pending(wa, NULL, open_run_text(job, entry));
-		else if (part && open_run_counts(entry))
-			add_failed(wa, NULL, open_run_text(job, entry));
 		else if (!entry->run && entry->held != HELD_BY_NONE)
 			add_pending(wa, NULL,
 				arena_printf(
@@ -304,6 +316,9 @@ static void check_moves(struct waiting *wa)
 	struct batch_job *job = wa->job;
 	const struct move *mv;
 
+	check_lost_runs(wa);
+	if (wa->n_failed > 0)
+		return;
 	for (size_t i = 0; (mv = moves_at(job->world.moves, i)); i++)
 		if (mv->phase < MOVE_CANCELLED && batch_wants_text(wa->job, mv->topic))
 			add_pending(wa, mv->topic,

@@ -68,9 +68,12 @@ static void list_idle_runs(struct reassign *re)
 
 	for (size_t i = 0; i < runs->n; i++) {
 		const struct run_entry *entry = &runs->v[i];
-		const struct run_part *part = open_run_part(re->job, entry);
 
-		if (!part || !open_run_counts(entry) || reassign_names_run(re, entry))
+		if (reassign_names_run(re, entry))
+			continue;
+		const struct run_part *part = open_run_stand_in(re->job, entry);
+
+		if (!part)
 			continue;
 		struct reassign_row *row = reassign_add(re, &part->target, part->state);
 

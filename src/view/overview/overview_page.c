@@ -325,9 +325,11 @@ static void put_warnings(struct view *view)
 	put_counters(view, lines, n_warnings, RANK_EMPTY);
 }
 
-/* A cause and a counter show each of these. */
+/* A cause or a counter shows each of these. */
 static bool is_shown_elsewhere(enum health_kind kind)
 {
+	if (kind == HEALTH_RUN_ATTENTION)
+		return true;
 	return kind >= HEALTH_BROKER_DOWN && kind <= HEALTH_UNDER_REPLICATED;
 }
 
