@@ -14,7 +14,7 @@ static struct run_alarm alarm_of_limit(const struct run_entry *entry)
 			"No more partitions start. Set the throttle again to retry, or resume at "
 			"your own risk." },
 		[LIMIT_THROTTLE_REFUSED] = { "throttle-refused", "can't set its throttle",
-			"A broker refuses the throttle, or is unreachable." },
+			"A broker refuses the throttle, or kafops can't read its config." },
 		[LIMIT_THROTTLE_REMAINS] = { "throttle-remains", "can't restore a throttle",
 			"A broker still has the run's throttle. Resume the run when the broker "
 			"is back, or close the run." },

@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "core/cluster/error_codes.h"
 #include "core/health/thresholds.h"
 #include "core/run/alarm.h"
 #include "core/timeline/own_changes.h"
@@ -19,6 +20,7 @@ static struct run_facts facts;
 static struct run *run;
 static struct driver *driver;
 static struct run_entry entry;
+static bool is_forbidden; /* each request */
 static const struct run_list list = { .v = &entry, .n = 1 };
 
 /* This also lets time pass. */
@@ -40,6 +42,7 @@ static int set_up(void **state)
 	fixture_plan_dirs(fp, 1, 100000);
 	fixture_plan_topic(fp, "t", "1,3 1,2", 1000);
 	facts = (struct run_facts){ 0 };
+	is_forbidden = false;
 	read_cluster();
 	plan_set(plan, &(struct plan_entry){ "t", (int32_t[]){ 1, 4 }, .n_replicas = 2 });
 	plan_set(plan,
@@ -72,15 +75,16 @@ static const char *cause(void)
 	return found ? found : "none";
 }
 
-/* Kafka accepts each request. */
 static const char *cause_after(dur_ms time)
 {
 	for (dur_ms end = fp->fx->at + time; fp->fx->at < end;) {
 		read_cluster();
 		struct command *cm = driver_step(driver, &facts);
 
-		for (size_t i = 0; cm && i < cm->n_items; i++)
-			cm->items[i].state = ITEM_DONE;
+		for (size_t i = 0; cm && i < cm->n_items; i++) {
+			cm->items[i].state = is_forbidden ? ITEM_FAILED : ITEM_DONE;
+			cm->items[i].kafka_error = is_forbidden ? ERROR_CLUSTER_FORBIDDEN : 0;
+		}
 		if (cm)
 			driver_sent(driver, &facts, cm, 0, NULL);
 		command_free(&cm);
@@ -166,6 +170,38 @@ static void a_broken_throttle_counts_also_after_the_driver_has_left(void **state
 	assert_string_equal(cause_after(1000), "none");
 }
 
+static void a_throttle_that_cannot_be_set_counts_after_a_minute(void **state)
+{
+	cause_after(1000);
+	fixture_plan_topic(fp, "t", "1,4,3 1,2", 1000);
+	fixture_plan_partition(fp, "t", 0)->adding = 2;
+	fixture_plan_partition(fp, "t", 0)->removing = 4;
+	assert_string_equal(cause_after(3000), "none");
+	is_forbidden = true;
+	order(ORDER_PAUSE);
+	assert_string_equal(cause_after(50000), "none");
+	cause_after(20000);
+	for (int second = 0; second < 130; second++) /* also during the retries */
+		assert_string_equal(cause_after(1000), "throttle-refused");
+}
+
+static void a_throttle_on_a_dead_broker_counts_until_the_run_is_closed(void **state)
+{
+	run->settings.plan.throttle = 1000;
+	cause_after(20000);
+	assert_true(run->n_rates > 0);
+	fixture_znode(fp->fx, "/config/brokers/4",
+		arena_printf(ar,
+			"{\"version\":1,\"config\":"
+			"{\"follower.replication.throttled.rate\":\"%lld\"}}",
+			(long long)run->rates[0].values[0]));
+	fixture_plan_broker(fp, 4)->is_down = true;
+	order(ORDER_CANCEL);
+	assert_string_equal(cause_after(30000), "throttle-remains");
+	order(ORDER_CLOSE);
+	assert_string_equal(cause_after(5000), "none");
+}
+
 static void topics_that_cannot_be_identified_need_a_person(void **state)
 {
 	for (size_t i = 0; i < run->n_parts; i++)
@@ -249,6 +285,8 @@ UNIT_MAIN()
 		TEST(a_fill_limit_counts_when_no_move_can_free_the_space),
 		TEST(a_pause_for_a_full_disk_counts_until_a_person_decides),
 		TEST(a_broken_throttle_counts_also_after_the_driver_has_left),
+		TEST(a_throttle_that_cannot_be_set_counts_after_a_minute),
+		TEST(a_throttle_on_a_dead_broker_counts_until_the_run_is_closed),
 		TEST(topics_that_cannot_be_identified_need_a_person),
 		TEST(a_run_that_waits_for_a_broker_needs_no_person),
 		TEST(the_warning_leaves_the_cluster_healthy),

@@ -257,7 +257,7 @@ struct driver {
 	bool is_at_fill_limit, accepts_fill, accepts_excess, accepts_lost_targets;
 	bool lacks_room; /* a log dir of `full_broker` holds a partition back */
 	int32_t full_broker;
-	mono_ms unthrottled_since; /* of status.lacks_throttle; {0}: it is false */
+	mono_ms unthrottled_since; /* status.lacks_throttle, until the run is settled */
 	bool may_start;            /* the run is active, and the gates of the cluster are open */
 	const char *deed;          /* what the command in flight requests, for the transcript */
 	unsigned n_orders;         /* that change rates */

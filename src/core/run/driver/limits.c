@@ -29,6 +29,14 @@ static bool waits_for_space(const struct driver *dr)
 		!may_free_space(dr, dr->full_broker);
 }
 
+/* During a retry, lacks_throttle is false. Only its success ends the limit. */
+static bool is_throttle_refused(const struct driver *dr)
+{
+	if (!dr->unthrottled_since.ms || !drive_is_past(dr, dr->unthrottled_since, REFUSED_FOR_MS))
+		return false;
+	return dr->status.lacks_throttle || dr->run->limit == LIMIT_THROTTLE_REFUSED;
+}
+
 static enum run_limit limit_of(const struct driver *dr)
 {
 	const struct run *run = dr->run;
@@ -43,7 +51,7 @@ static enum run_limit limit_of(const struct driver *dr)
 		return LIMIT_UNCONFIRMED;
 	if (has_more && run->is_throttle_broken)
 		return LIMIT_THROTTLE_BROKEN;
-	if (dr->unthrottled_since.ms && drive_is_past(dr, dr->unthrottled_since, REFUSED_FOR_MS))
+	if (is_throttle_refused(dr))
 		return LIMIT_THROTTLE_REFUSED;
 	return waits_for_space(dr) ? LIMIT_FILL : LIMIT_NONE;
 }
@@ -52,7 +60,7 @@ void limits_record(struct driver *dr)
 {
 	if (dr->status.lacks_throttle)
 		dr->unthrottled_since = mono_earliest(dr->unthrottled_since, dr->now);
-	else
+	else if (dr->status.is_settled)
 		dr->unthrottled_since.ms = 0;
 	enum run_limit limit = limit_of(dr);
 
