@@ -52,6 +52,13 @@ static bool has_halted_run(const struct console *co)
 		(entry->held == HELD_BY_NONE || entry->run->mode == RUN_PAUSED);
 }
 
+static bool has_resumable_run(const struct console *co)
+{
+	const struct run_entry *entry = runs_entry_here(co);
+
+	return has_halted_run(co) || (run_entry_is_open(entry) && run_entry_allows_takeover(entry));
+}
+
 static bool has_active_run(const struct console *co)
 {
 	return !has_halted_run(co);

@@ -32,6 +32,10 @@ const char *open_run_text(struct batch_job *job, const struct run_entry *entry)
 	struct run_alarm alarm = run_alarm_of(entry, job->ar);
 	const char *done = run_done_text(entry->run, job->cl, job->ar);
 
+	if (alarm.cause && !run_entry_has_driver(entry))
+		return arena_printf(job->ar,
+			"run %s %s: %s. %s To finish it, use reassign --resume", entry->id,
+			alarm.brief, done, alarm.detail);
 	if (alarm.cause)
 		return arena_printf(
 			job->ar, "run %s %s: %s. %s", entry->id, alarm.brief, done, alarm.detail);

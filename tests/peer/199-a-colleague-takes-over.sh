@@ -40,6 +40,7 @@ console_start XDG_STATE_HOME="$scratch/bob" --bootstrap-server "$address" "${tea
 keys 7
 ok "the run's page names what the driver lacks" wait_text "The run's process can't reach any broker"
 terminals_stop
+ok '... and so does --runs' grep -q "can't reach any broker" <(as bob reassign --runs 2>&1)
 
 is 'a colleague without the rights leaves the run to its driver' "$(steer bob --control drain --pause --timeout 2s)" 4
 ok '... and learns which right is missing' warns "can't take over: its login lacks ALTER on the cluster"
@@ -65,9 +66,12 @@ kill -STOP "$third"
 console_start XDG_STATE_HOME="$scratch/cid" --operate --bootstrap-server "$address" "${team[@]}"
 keys 7
 wait_text STALLED
+ok "the page of a stalled run offers the key to take over" screen_has -E 'c resume'
 keys c
 answer yes
 ok 'c resumes a stalled run in a new process' wait_text RUNNING
+keys t 3MB Enter
+ok '... and the console says when a new throttle is in force' wait_text 'Your request is in force'
 kill -CONT "$third"
 ok '... and the old process ends when it wakes up' poll has_new_driver "$third"
 terminals_stop

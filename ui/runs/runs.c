@@ -2,6 +2,7 @@
 /* Says when a run has ended, or can be resumed. */
 #include <string.h>
 
+#include "core/run/alarm.h"
 #include "core/run/unmet.h"
 #include "ui/console/status.h"
 #include "ui/runs/runs.h"
@@ -108,7 +109,7 @@ bool runs_open_driven(struct console *co, const char *id)
 	const struct run_entry *entry, *best = NULL;
 
 	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
-		if (entry->held != HELD_BY_NONE &&
+		if ((entry->held != HELD_BY_NONE || run_needs_person(entry)) &&
 			(!best || str_same(entry->id, id) ||
 				(entry->held == HELD_BY_US && !str_same(best->id, id))))
 			best = entry;
@@ -141,15 +142,27 @@ void runs_tie_message(struct console *co, const char *id)
 	str_printf(ru->said.text, sizeof(ru->said.text), "%s", co->message);
 	str_printf(ru->said.id, sizeof(ru->said.id), "%s", id);
 	ru->said.fact = fact_of(run_entry_named(ru->list, id));
-	ru->said.is_offer = ru->said.is_end = false;
+	ru->said.is_offer = ru->said.is_end = ru->said.awaits_rates = false;
 }
 
+static bool shows_page_of(const struct console *co, const struct run_entry *entry)
+{
+	const struct screen *sc = screens_main(&co->st);
+
+	return sc->type == &progress_page && str_same(sc->view->arg, entry->id);
+}
+
+/* The run's page names its keys itself, and 7 would leave it. */
 static const char *offer_text(struct console *co, const struct run_entry *entry)
 {
-	return arena_printf(co->ar, "Run %s is %s: %s. Press 7 to %s it.",
-		run_entry_name(entry, co->ar), run_entry_state(entry).text,
-		run_done_text(entry->run, session_cluster(co->ss), co->ar),
-		runs_refusal(co) ? "see" : "resume");
+	const char *state = arena_printf(co->ar, "Run %s is %s: %s.", run_entry_name(entry, co->ar),
+		run_entry_state(entry).text,
+		run_done_text(entry->run, session_cluster(co->ss), co->ar));
+
+	if (shows_page_of(co, entry))
+		return state;
+	return arena_printf(
+		co->ar, "%s Press 7 to %s it.", state, runs_refusal(co) ? "see" : "resume");
 }
 
 static void say_offer(struct console *co, const struct run_entry *entry)
@@ -184,6 +197,10 @@ static void review_message(struct console *co)
 		runs_tie_message(co, entry->id);
 	} else if (ru->said.fact == 0) {
 		ru->said.fact = fact_of(entry);
+		if (is_on_screen && ru->said.awaits_rates && run_entry_is_open(entry)) {
+			console_say(co, false, "Your request is in force.");
+			runs_tie_message(co, entry->id);
+		}
 	} else {
 		if (is_on_screen)
 			co->message[0] = '\0';
@@ -215,13 +232,6 @@ const char *runs_last_warning(const struct run *run)
 
 	return last && last->kind == NOTE_EVENT && last->severity > SEVERITY_INFO ? last->text
 										  : NULL;
-}
-
-static bool shows_page_of(const struct console *co, const struct run_entry *entry)
-{
-	const struct screen *sc = screens_main(&co->st);
-
-	return sc->type == &progress_page && str_same(sc->view->arg, entry->id);
 }
 
 static void say_result(struct console *co, const struct run_entry *entry)

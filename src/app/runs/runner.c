@@ -271,16 +271,40 @@ const struct run_entry *runner_start(struct runner *rn, struct run *run, struct 
 	return runner_publish(rn, NULL);
 }
 
+/* The driver's own line follows, and names neither an account nor a lost process. */
+static void note_resumption(struct runner *rn, struct run_slot *slot)
+{
+	const char *user = rn->op->who.login ? rn->op->who.login : "an unknown user";
+	const char *lost = slot->earlier_process.name;
+	struct run *run = slot->run;
+	wall_ms now = session_now(rn->op->ss);
+
+	if (lost == NULL && str_same(user, run->user))
+		return;
+	struct run_note *note = lost
+		? run_note(run, now, SEVERITY_WARNING, "%s resumes the run, which has lost %s.",
+			  user, lost)
+		: run_note(run, now, SEVERITY_INFO, "%s resumes the run.", user);
+
+	note->user = arena_strdup(run->ar, user);
+	operate_note_order(rn->op, slot->id, &rn->op->who, "resume the run");
+}
+
 static bool resume(struct runner *rn, struct run_slot *slot, struct err *err)
 {
 	if (!hold_check_journal(err))
 		return false;
 	if (slot->lease == NULL && takeover_is_possible(rn, slot)) {
+		operate_note_order(rn->op, slot->id, &rn->op->who, "take over the run");
 		wait_begin(rn, slot, NULL);
 		return true;
 	}
+	bool is_new_hold = slot->lease == NULL;
+
 	if (!hold_take(rn, slot, 0, err))
 		return false;
+	if (is_new_hold)
+		note_resumption(rn, slot);
 	orders_take(rn, slot);
 	return slot->run->mode != RUN_STOPPING ||
 		orders_give(rn, slot, &(struct run_order){ .verb = ORDER_CONTINUE }, 1, err);

@@ -190,6 +190,8 @@ int reassign_list_runs(struct reassign *re)
 		if (run_entry_is_open(entry) && entry->is_stalled)
 			batch_warn(
 				re->job, "Run %s: %s", entry->id, run_stalled_text(entry, re->ar));
+		else if (run_entry_is_open(entry) && run_entry_allows_takeover(entry))
+			batch_warn(re->job, "Run %s: %s", entry->id, entry->posted->blocker);
 		if (!entry->run) {
 			batch_warn(re->job, "%s", entry->error);
 			re->job->is_undecided = true;

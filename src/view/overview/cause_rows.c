@@ -568,12 +568,11 @@ static struct cause_text run_unfinished(
 	}
 	if (alarm.cause && !run_entry_has_driver(entry) && health_run_throttles(entry))
 		text.detail = arena_printf(wr->ar, "%s Its throttles are still set.", alarm.detail);
-	if (entry->is_stalled && entry->holder) {
-		text.step =
-			arena_printf(wr->ar, "Continue or end %s, which drives it.", entry->holder);
-	} else if (run_entry_failure(entry)) {
+	if (run_entry_allows_takeover(entry))
+		text.step = "{Open to take over the run|take over the run in view 7 of kafops "
+			    "--operate}.";
+	else if (run_entry_failure(entry))
 		text.step = "Until you fix that, the run can't pause for a full disk.";
-	}
 	return text;
 }
 

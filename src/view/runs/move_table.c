@@ -58,6 +58,10 @@ static const char *wait_of_driver(const struct run_entry *entry)
 
 const char *run_wait_text(const struct run_entry *entry, struct own_moves own, struct arena *ar)
 {
+	bool lacks_driver = entry->held == HELD_BY_NONE || run_entry_allows_takeover(entry);
+
+	if (lacks_driver && entry->run->by_state[PART_WAITING] > 0)
+		return entry->held == HELD_BY_NONE ? "waits for you" : "blocked: see WHY";
 	for (size_t i = 0; i < own.n; i++)
 		if (own.v[i]->phase == MOVE_COPYING)
 			return NULL;

@@ -6,6 +6,7 @@
 
 #include "base/utf8.h"
 #include "core/health/report.h"
+#include "core/run/alarm.h"
 #include "core/run/run_counts.h"
 #include "view/list/advice.h"
 #include "view/plans/forecast_text.h"
@@ -25,10 +26,14 @@ static const char *next_text(
 	const struct driver_status *status = run_entry_status(entry);
 	const struct run *run = entry->run;
 
-	if (entry->is_stalled)
-		return run_stalled_text(entry, view->page.text);
+	if (run_entry_allows_takeover(entry) && run->mode == RUN_PAUSED && run->has_open_order)
+		return "{Pause-run} to take over, and put the pause in force.";
 	if (run_entry_allows_takeover(entry))
-		return "If you steer or resume the run, a new process takes over.";
+		return "{Resume} to take over the run in a new process. A pause, a new throttle or "
+		       "a "
+		       "cancel takes over too.";
+	if (run->mode == RUN_PAUSED && run->has_open_order && entry->held != HELD_BY_NONE)
+		return "kafops is setting the low rate on the brokers.";
 	if (status && status->has_full_dir)
 		return "{Cancel-full} to cancel the copies into the full disk, or free space and "
 		       "{resume} to resume. Otherwise kafops cancels the copies within a minute.";
@@ -138,6 +143,15 @@ static bool shows_blocker(const struct run *run, const struct driver_status *sta
 	return !status->is_giving_way && (run->mode != RUN_PAUSED || run->has_open_order);
 }
 
+static const char *driver_remark(const struct run_entry *entry)
+{
+	if (entry->awaits_effect)
+		return " Your request is pending there.";
+	if (run_entry_allows_takeover(entry) || entry->run->mode == RUN_PAUSED)
+		return "";
+	return " The run continues if you quit this console.";
+}
+
 static void put_advice(struct view *view, const struct run_entry *entry, const struct progress *pr)
 {
 	const struct run *run = entry->run;
@@ -146,7 +160,11 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	const struct driver_status *status = run_entry_status(entry);
 	const char *after_stuck = NULL;
 
-	if (status && shows_blocker(run, status))
+	struct run_alarm alarm = run_alarm_of(entry, pg->text);
+
+	if (entry->is_stalled || entry->held == HELD_BY_NONE)
+		page_text(pg, "WHY", alarm.detail, CELL_DEGRADED);
+	else if (status && shows_blocker(run, status))
 		page_text(pg, "WHY", status->blocker, CELL_DEGRADED);
 	if (!status && entry->held == HELD_BY_OTHER && !is_paused)
 		page_text(pg, "WHY", run_noted_blocker(run), CELL_DEGRADED);
@@ -172,10 +190,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	put_errors(view, run);
 	run_put_unmet(pg, run, view->cl);
 	if (entry->held == HELD_BY_OTHER)
-		page_printf(pg, "DRIVER", CELL_NORMAL, "%s. %s",
-			entry->holder ? entry->holder : "unknown",
-			entry->awaits_effect ? "Your request is pending there."
-					     : "The run continues if you quit this console.");
+		page_printf(pg, "DRIVER", CELL_NORMAL, "%s.%s",
+			entry->holder ? entry->holder : "unknown", driver_remark(entry));
 }
 
 /* The bar and the figures, with the end and the health in a column at their right. */

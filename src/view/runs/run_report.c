@@ -144,7 +144,7 @@ const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
 {
 	return arena_printf(ar,
 		"The driver, %s, is suspended or doesn't renew its lock, so no partition starts. "
-		"If you steer or resume the run, a new process takes over.",
+		"To take over, use --resume, --control or --cancel.",
 		entry->holder);
 }
 

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/rescue.h"
+#include "core/run/run_list.h"
 #include "core/timeline/causes.h"
 
 enum { DAY_MS = 86400000, MINUTES_FROM_MS = 600000, VALUES_SHOWN = 3 };
@@ -210,6 +211,10 @@ static const char *run_text(const struct timeline_event *ev, struct arena *ar)
 
 	if (ev->kind == TIMELINE_MOVE_STARTED)
 		return arena_printf(ar, "run %s: %s%s", ev->run, n, by_text(ev, ar));
+	/* On a narrow screen, the date in the id would hide the order. */
+	if (ev->kind == TIMELINE_KAFOPS_CHANGE && ev->user && ev->after)
+		return arena_printf(
+			ar, "run %.*s: %s", (int)run_name_length(ev->run), ev->run, ev->after);
 	return arena_printf(ar, "run %s: %s", ev->run, ev->after ? ev->after : n);
 }
 

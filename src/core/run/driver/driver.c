@@ -81,6 +81,13 @@ static const char *throttle_text(struct driver *dr, const char *between, int64_t
 	return rate ? drive_text(dr, " Throttle between %s: %s.", between, text) : "";
 }
 
+static const char *opening_of(const struct run *run)
+{
+	if (!run->sent_at.ms)
+		return "Started";
+	return run->mode == RUN_PAUSED ? "Still paused," : "Resumed";
+}
+
 static void begin(struct driver *dr)
 {
 	struct run *run = dr->run;
@@ -108,8 +115,7 @@ static void begin(struct driver *dr)
 		for (size_t i = 0; i < task->part->target.n_replicas; i++)
 			task->dirs[i].answered_at = after_lag(dr, task->part->dirs_sent_at, LAG_MS);
 	}
-	run_note(run, dr->wall, SEVERITY_INFO, "%s with %s to %s.%s%s",
-		run->sent_at.ms ? "Resumed" : "Started",
+	run_note(run, dr->wall, SEVERITY_INFO, "%s with %s to %s.%s%s", opening_of(run),
 		str_counted(dr->scratch, dr->n_tasks + run->by_state[PART_WAITING], "partition"),
 		run->mode == RUN_CANCELLING ? "cancel" : "move",
 		throttle_text(dr, "brokers", run_throttle_now(run)),

@@ -29,12 +29,13 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 	*(is_for_dirs ? &settings->dir_throttle : &settings->throttle) = order->rate;
 	dr->n_orders++;
 	measure_retry(dr);
-	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s.",
+	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s%s.",
 		is_for_dirs                     ? " between log dirs"
 			: settings->timetable   ? " outside the timetable's hours"
 			: dr->run->lag_throttle ? " after giving way"
 						: "",
-		order->rate ? throttle_rate_text(order->rate, dr->scratch) : "off")
+		order->rate ? throttle_rate_text(order->rate, dr->scratch) : "off",
+		dr->run->mode == RUN_PAUSED ? ", after the pause" : "")
 		->kind = is_for_dirs && !run_has_copy(dr->run, COPY_BETWEEN_DIRS) ? NOTE_RATE
 										  : NOTE_THROTTLE;
 	return true;
@@ -294,6 +295,8 @@ void driver_take_over(struct driver *dr, const struct run_facts *fa, const char 
 	struct run *run = dr->run;
 
 	run->unanswered_at = wall_latest(run->unanswered_at, run->sent_at);
-	run_note(run, fa->now, SEVERITY_WARNING, "%s has taken over the run from %s. %s", user,
-		holder, cause);
+	struct run_note *note = run_note(run, fa->now, SEVERITY_WARNING,
+		"%s has taken over the run from %s. %s", user, holder, cause);
+
+	note->user = arena_strdup(run->ar, user);
 }
