@@ -12,6 +12,7 @@ as() { isolated XDG_STATE_HOME="$scratch/$1" "$KAFOPS" "${@:2}" "${team[@]}" --b
 # steer ACCOUNT OPTION...: prints the exit status.
 steer() { as "$1" reassign --operate --execute "${@:2}" >answer.log 2>&1; echo $?; }
 state_of_run() { as bob reassign --runs --json | jq -r '.items[0].state'; }
+has_state() { [ "$(state_of_run)" = "$1" ]; }
 rate() { as bob throttles --json | jq -r '.items[] | select(.scope == "broker") | .value'; }
 is_driver() { [ "$(run_processes)" = "$1" ]; }
 has_new_driver() { [[ $(run_processes) =~ ^[0-9]+$ ]] && ! is_driver "$1"; }
@@ -31,6 +32,17 @@ must as ann reassign --operate --execute --reassignment-json-file plan.json --ex
 poll has_requests 'change order orders=' 1
 first=$(run_processes)
 is 'an order to a working driver returns when it is in force' "$(steer bob --control drain --throttle 2MB) $(rate)" '0 1999997'
+
+inject '{request: "alter-configs", hold: true}'
+as cid reassign --operate --execute --control drain --pause >replaced.log 2>&1 &
+pausing=$!
+poll has_state pausing
+steer bob --control drain --continue >/dev/null &
+poll has_state running
+no_faults
+wait "$pausing"
+is 'an order that a colleague has replaced is not called in force' "$? $(grep -c 'A later request' replaced.log)" '5 1'
+wait $!
 
 # ---- the driver's tunnel closes ----
 kill "$tunnel"

@@ -111,6 +111,8 @@ class History:
         self.give_at_once([colleague, colleague] if is_race else [colleague], order)
         if fault == "slow" and not self.is_cancelled and self.team.driver() != driver:
             raise Broken("a driver that is merely slow keeps its run")
+        if fault == "slow" and not self.is_cancelled:
+            self.go_on()
         if fault not in ("slow", "killed"):
             self.n_takeovers += 1
             if not self.is_cancelled and not self.team.driver():

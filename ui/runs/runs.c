@@ -142,7 +142,7 @@ void runs_tie_message(struct console *co, const char *id)
 	str_printf(ru->said.text, sizeof(ru->said.text), "%s", co->message);
 	str_printf(ru->said.id, sizeof(ru->said.id), "%s", id);
 	ru->said.fact = fact_of(run_entry_named(ru->list, id));
-	ru->said.is_offer = ru->said.is_end = ru->said.awaits_rates = false;
+	ru->said.is_offer = ru->said.is_end = ru->said.awaits_order = false;
 }
 
 static bool shows_page_of(const struct console *co, const struct run_entry *entry)
@@ -172,6 +172,15 @@ static void say_offer(struct console *co, const struct run_entry *entry)
 	co->runs->said.is_offer = true;
 }
 
+static void say_effect(struct console *co, const struct run_entry *entry)
+{
+	if (run_follows_order(entry->run, &co->runs->said.order))
+		console_say(co, false, "Your request is in force.");
+	else
+		console_say(co, true, "A later request has replaced yours.");
+	runs_tie_message(co, entry->id);
+}
+
 static void review_message(struct console *co)
 {
 	struct run_ui *ru = co->runs;
@@ -197,10 +206,8 @@ static void review_message(struct console *co)
 		runs_tie_message(co, entry->id);
 	} else if (ru->said.fact == 0) {
 		ru->said.fact = fact_of(entry);
-		if (is_on_screen && ru->said.awaits_rates && run_entry_is_open(entry)) {
-			console_say(co, false, "Your request is in force.");
-			runs_tie_message(co, entry->id);
-		}
+		if (is_on_screen && ru->said.awaits_order && run_entry_is_open(entry))
+			say_effect(co, entry);
 	} else {
 		if (is_on_screen)
 			co->message[0] = '\0';

@@ -25,8 +25,9 @@ struct run_ui {
 		char text[CONSOLE_MESSAGE_MAX], id[VIEW_ARG_MAX];
 		uint64_t fact; /* 0: our request is pending */
 		bool is_offer;
-		bool awaits_rates; /* the message is about a request that changes throttles */
-		bool is_end;       /* of a process; it is said only once, so it stays until a key */
+		bool awaits_order; /* the message is about `order` */
+		struct run_order order;
+		bool is_end; /* of a process; it is said only once, so it stays until a key */
 	} said;
 
 	/* The page before a cancel. form.cancel follows the moves. */

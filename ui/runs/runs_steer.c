@@ -51,7 +51,8 @@ static bool send_order(struct console *co, struct run_order order)
 		is_sent = runner_order(co->world.runner, ru->subject, &order, &err);
 	console_say(co, !is_sent, "%s", is_sent ? verbs[verb].message : err.text);
 	runs_tie_message(co, ru->subject);
-	ru->said.awaits_rates = is_sent && !resumes && run_verb_changes_rates(verb);
+	ru->said.awaits_order = is_sent && !resumes && verb <= ORDER_CONTINUE;
+	ru->said.order = (struct run_order){ .verb = verb, .rate = order.rate };
 	runs_changed(co);
 	return is_sent;
 }

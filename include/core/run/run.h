@@ -229,6 +229,8 @@ struct run_order {
 
 /* "pause the run", "set the throttle to 5 MB/s" */
 const char *run_order_text(const struct run_order *order, struct arena *ar);
+/* False: a later order has replaced it. */
+bool run_follows_order(const struct run *run, const struct run_order *order);
 bool run_verb_changes_rates(enum run_verb verb);
 
 /* Copies a plan that has passed the check. The caller sets `user` and `host`. */

@@ -12,7 +12,8 @@ enum {
 	GRACE_MS = 5000,       /* a new controller takes over within 2 to 4 s */
 	SLOW_GRACE_MS = 30000, /* a slow link leaves gaps between its answers */
 	ALARM_MS = 15000,
-	RETRIED_MS = 5000 /* by then a driver has repeated a request that it still needs */
+	BROKER_SESSION_MS = 30000, /* more than the defaults of both modes */
+	RETRIED_MS = 5000          /* by then a driver has repeated a request that it still needs */
 };
 
 static const char *error_of_all_brokers(const struct cluster *cl)
@@ -64,6 +65,10 @@ void fault_follow(struct runner *rn)
 		rn->fault.since.ms = 0;
 	else
 		record(rn, &rn->fault, &why);
+	if (fault_has_unreachable_broker(rn))
+		rn->unreachable_since = mono_earliest(rn->unreachable_since, runner_after(rn, 0));
+	else
+		rn->unreachable_since.ms = 0;
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		struct run_slot *slot = rn->slots[i];
 		bool is_trying = rn->turn.slot == slot && rn->turn.stage == TURN_SENDING;
@@ -140,6 +145,11 @@ const struct process_fault *fault_of_driver(const struct runner *rn, const struc
 	if (slot->fault.since.ms && age_of(rn, slot->fault.since) >= GRACE_MS)
 		return &slot->fault;
 	return NULL;
+}
+
+bool fault_has_broken_route(const struct runner *rn)
+{
+	return rn->unreachable_since.ms && age_of(rn, rn->unreachable_since) >= BROKER_SESSION_MS;
 }
 
 bool fault_is_alarming(const struct runner *rn, const struct process_fault *fault)

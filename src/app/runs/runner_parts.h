@@ -124,6 +124,7 @@ struct runner {
 	bool launches; /* other processes drive the runs */
 	struct adoption adoption;
 	struct process_fault fault; /* of the connections to the cluster */
+	mono_ms unreachable_since;  /* of any broker that is up; {0}: there is none */
 };
 
 static inline mono_ms runner_after(const struct runner *rn, dur_ms wait)
@@ -260,6 +261,8 @@ void fault_take_outcome(
 /* NULL unless it has lasted, so that another process may take over. */
 const struct process_fault *fault_of_driver(const struct runner *rn, const struct run_slot *slot);
 bool fault_has_unreachable_broker(const struct runner *rn);
+/* Kafka would have dropped a hung broker by now, so the way to the broker is broken. */
+bool fault_has_broken_route(const struct runner *rn);
 bool fault_is_alarming(const struct runner *rn, const struct process_fault *fault);
 /* False: this process couldn't drive a run now. */
 bool fault_check_own(const struct runner *rn, struct err *err);

@@ -60,6 +60,8 @@ void status_post(const struct runner *rn, struct run_slot *slot)
 
 	status.lacks_access =
 		status.lacks_throttle && (slot->is_forbidden || fault_has_unreachable_broker(rn));
+	if (status.blocker && slot->run->mode == RUN_ACTIVE && fault_has_broken_route(rn))
+		status.has_failed = true;
 	if (fault) {
 		strbuf_printf(&blocker, "The run's process %s%s It keeps trying.", fault->why.text,
 			str_ends(fault->why.text, ".") ? "" : ".");

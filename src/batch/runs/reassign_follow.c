@@ -390,8 +390,13 @@ static bool awaits_orders(const struct reassign *re, const char *id)
 
 void reassign_note_process(struct reassign *re, const struct run_entry *entry)
 {
-	batch_note(re->job, "Run %s %s in %s.", entry->id,
-		entry->run->mode == RUN_PAUSED ? "stays paused" : "continues", entry->holder);
+	const char *state = "continues";
+
+	if (entry->run->mode == RUN_PAUSED && !entry->run->has_open_order)
+		state = "stays paused";
+	else if (entry->run->mode == RUN_CANCELLING)
+		state = "finishes its cancel";
+	batch_note(re->job, "Run %s %s in %s.", entry->id, state, entry->holder);
 }
 
 static const char *wait_command(struct reassign *re, const struct run_entry *entry)
@@ -446,6 +451,10 @@ int reassign_follow(struct reassign *re, const char *id)
 		reassign_add_run(re, entry->run);
 	if (entry->error)
 		warn_aloud(re, entry->error);
+	if (entry->error && entry->held == HELD_BY_OTHER) {
+		reassign_note_process(re, entry);
+		batch_note(re->job, "To wait for its result: %s", wait_command(re, entry));
+	}
 	if (entry->error && !entry->status)
 		return EXIT_FAILED;
 	reassign_leave(re, entry);

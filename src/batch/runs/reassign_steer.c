@@ -362,6 +362,23 @@ static int end_orders(struct reassign *re, int status)
 	return status != EXIT_DONE ? status : worst;
 }
 
+static int check_later_orders(struct reassign *re, const struct run_entry *entry)
+{
+	struct order_list orders = orders_of(re->opt);
+
+	for (size_t i = 0; i < orders.n; i++) {
+		if (run_follows_order(entry->run, &orders.v[i]))
+			continue;
+		batch_warn(re->job,
+			"A later request has replaced yours to %s. For its author, see: %s",
+			run_order_text(&orders.v[i], re->ar),
+			reassign_other_command(
+				re, arena_printf(re->ar, "reassign --report %s", entry->argument)));
+		return EXIT_SOME_FAILED;
+	}
+	return EXIT_DONE;
+}
+
 int reassign_control(struct reassign *re)
 {
 	const struct run_entry *entry = reassign_find(re, re->opt->run);
@@ -391,6 +408,8 @@ int reassign_control(struct reassign *re)
 	entry = reassign_find(re, id);
 	if (!entry)
 		return EXIT_FAILED;
+	if (status == EXIT_DONE)
+		status = check_later_orders(re, entry);
 	if (status == EXIT_DONE)
 		note_orders(re, entry->run);
 	if (re->opt->output != OUTPUT_TABLE)

@@ -164,6 +164,7 @@ static void find_runs(struct survey *su)
 		struct run_alarm alarm = run_alarm_of(entry, su->ar);
 		bool is_driven = run_entry_has_driver(entry) && !entry->is_stalled &&
 			!run_entry_failure(entry);
+		const char *pause = entry->run && entry->run->has_open_order ? "pausing" : "paused";
 
 		if (alarm.cause)
 			add(su, HEALTH_RUN_ATTENTION, 1,
@@ -173,7 +174,7 @@ static void find_runs(struct survey *su)
 			add(su, HEALTH_RUN_UNFINISHED, 1,
 				arena_printf(su->ar, "run %.*s is %s%s",
 					(int)run_name_length(entry->id), entry->id,
-					is_driven ? "paused" : "unfinished",
+					is_driven ? pause : "unfinished",
 					health_run_throttles(entry) ? ", and its throttles are set"
 								    : ""));
 	}

@@ -384,6 +384,30 @@ const char *run_order_text(const struct run_order *order, struct arena *ar)
 	return verb;
 }
 
+bool run_follows_order(const struct run *run, const struct run_order *order)
+{
+	const struct plan_settings *settings = &run->settings.plan;
+
+	switch (order->verb) {
+	case ORDER_THROTTLE:
+		return settings->throttle == order->rate;
+	case ORDER_DIR_THROTTLE:
+		return settings->dir_throttle == order->rate;
+	case ORDER_TIMETABLE:
+		return str_same(settings->timetable, order->text);
+	case ORDER_GIVE_WAY:
+		return str_same(settings->give_way, order->text);
+	case ORDER_PAUSE:
+		return run->mode == RUN_PAUSED || run->ended_at.ms != 0;
+	case ORDER_CONTINUE:
+		return run->mode == RUN_ACTIVE;
+	case ORDER_STOP:
+		return run->mode != RUN_ACTIVE || run->ended_at.ms != 0;
+	default:
+		return true;
+	}
+}
+
 bool run_verb_changes_rates(enum run_verb verb)
 {
 	return verb == ORDER_THROTTLE || verb == ORDER_DIR_THROTTLE || verb == ORDER_PAUSE ||

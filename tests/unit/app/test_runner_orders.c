@@ -329,6 +329,20 @@ static void a_request_that_kafka_lacks_is_no_fault_of_the_driver(void **state)
 	}
 }
 
+static void a_run_that_waits_for_a_broker_which_only_its_driver_lacks_needs_a_person(void **state)
+{
+	struct link_info up = { .state = LINK_UP, .address = "b:1" };
+	struct link_info failed = { .state = LINK_FAILED, .address = "b:3", .error = "refused" };
+
+	model_apply(fp->fx->md, event_link(1, &up, ann.ss.mono, ann.ss.now));
+	model_apply(fp->fx->md, event_link(3, &failed, ann.ss.mono, ann.ss.now));
+	start(&ann, "one", 1000000);
+	fail_each_request(&ann, 20000, 0);
+	assert_false(run_needs_person(first(&bob)));
+	fail_each_request(&ann, 15000, 0);
+	assert_has(run_entry_failure(first(&bob)), "unreachable");
+}
+
 static void pause_the_run_of_a_stalled_holder(const char *claim)
 {
 	start(&ann, "one", 0);
@@ -389,6 +403,7 @@ UNIT_MAIN()
 		TEST(an_order_stays_pending_if_its_giver_loses_the_run),
 		TEST(a_driver_whose_logins_fail_says_so_although_it_still_reads),
 		TEST(a_request_that_kafka_lacks_is_no_fault_of_the_driver),
+		TEST(a_run_that_waits_for_a_broker_which_only_its_driver_lacks_needs_a_person),
 		TEST(a_stalled_holder_on_another_host_loses_its_run_to_an_order),
 		TEST(a_stalled_holder_of_release_1_2_keeps_its_run),
 		TEST(a_stalled_holder_of_the_folder_delays_no_other_run),

@@ -123,6 +123,28 @@ static void a_run_without_a_holder_has_lost_its_driver_unless_that_left_on_purpo
 	assert_string_equal(cause(), "none");
 }
 
+static void a_pause_that_the_brokers_refuse_needs_a_person_soon(void **state)
+{
+	enum { CLUSTER_FORBIDDEN = 31 };
+
+	assert_string_equal(cause_after(3000), "none");
+	order(ORDER_PAUSE);
+	for (dur_ms end = fp->fx->at + 20000; fp->fx->at < end;) {
+		read_cluster();
+		struct command *cm = driver_step(driver, &facts);
+
+		for (size_t i = 0; cm && i < cm->n_items; i++) {
+			cm->items[i].state = ITEM_FAILED;
+			cm->items[i].kafka_error = CLUSTER_FORBIDDEN;
+		}
+		if (cm)
+			driver_sent(driver, &facts, cm, 0, NULL);
+		command_free(&cm);
+	}
+	assert_true(run->has_open_order);
+	assert_string_equal(cause(), "throttle-refused");
+}
+
 static void a_driver_that_is_stalled_or_cannot_act_needs_a_person(void **state)
 {
 	struct driver_status status = { .blocker = "Broker 2 is down." };
@@ -281,6 +303,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_run_without_a_holder_has_lost_its_driver_unless_that_left_on_purpose),
+		TEST(a_pause_that_the_brokers_refuse_needs_a_person_soon),
 		TEST(a_driver_that_is_stalled_or_cannot_act_needs_a_person),
 		TEST(a_fill_limit_counts_when_no_move_can_free_the_space),
 		TEST(a_pause_for_a_full_disk_counts_until_a_person_decides),

@@ -4,7 +4,8 @@
 
 enum {
 	FREED_WITHIN_MS = 90000, /* a broker deletes a moved replica after a minute */
-	REFUSED_FOR_MS = 60000   /* a broker that restarts is unreachable for a while */
+	REFUSED_FOR_MS = 60000,  /* a broker that restarts is unreachable for a while */
+	ORDER_REFUSED_FOR_MS = 10000
 };
 
 static bool may_free_space(const struct driver *dr, int32_t broker)
@@ -32,7 +33,9 @@ static bool waits_for_space(const struct driver *dr)
 /* During a retry, lacks_throttle is false. Only its success ends the limit. */
 static bool is_throttle_refused(const struct driver *dr)
 {
-	if (!dr->unthrottled_since.ms || !drive_is_past(dr, dr->unthrottled_since, REFUSED_FOR_MS))
+	dur_ms patience = dr->run->has_open_order ? ORDER_REFUSED_FOR_MS : REFUSED_FOR_MS;
+
+	if (!dr->unthrottled_since.ms || !drive_is_past(dr, dr->unthrottled_since, patience))
 		return false;
 	return dr->status.lacks_throttle || dr->run->limit == LIMIT_THROTTLE_REFUSED;
 }

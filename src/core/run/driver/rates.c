@@ -429,6 +429,15 @@ static void name_blocker(struct driver *dr, const struct rate_view *rv, const ch
 		drive_block(dr, drive_text(dr, THROTTLE_NOT_APPLIED, rv->id));
 }
 
+/* A round of the barrier keeps its value to its end, also if the needed rate has risen since. */
+static bool shows_needed_rate(
+	const struct run_rate *rate, const struct rate_view *rv, int64_t needed)
+{
+	enum { MARKS = 1100 }; /* rate_with_mark rounds down to kB, and a round subtracts 2 */
+
+	return rv->memo->barrier.is_in_force && rate->wanted >= needed - MARKS;
+}
+
 /* In a busy run, some rate is always changing. So each broker must show its rate only once. */
 static void follow_order(struct driver *dr, const struct rate_view *rv, bool is_in_force)
 {
@@ -458,7 +467,7 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 		drive_broker(dr, rv->id)->shares_rate = is_of_another_run(dr, rv) ||
 			rv->memo->is_foreign || (rate->is_borrowed && rate->before);
 	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
-	follow_order(dr, rv, is_written && (!needed || rv->memo->barrier.is_in_force));
+	follow_order(dr, rv, is_written && (!needed || shows_needed_rate(rate, rv, needed)));
 	if (!is_settled && (is_closing || needed))
 		name_blocker(dr, rv, why);
 	if (setting_stays_clean(
