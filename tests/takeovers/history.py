@@ -76,16 +76,16 @@ class History:
 
     # ---- faults ----
 
-    def hold_a_request(self, owner):
+    def hold_a_request(self, owner, colleague):
         owner.tunnel.become("armed")
-        status, output = owner.reassign(*self.new_throttle(), "--timeout", "3s")
+        status, output = colleague.reassign(*self.new_throttle(), "--timeout", "4s")
         if status != ONLY_SAVED or "isn't in force" not in output:
             raise Broken("an order whose request is held up is reported as not in force")
 
-    def begin(self, fault, driver, owner):
+    def begin(self, fault, driver, owner, colleague):
         self.team.tell(f"{fault}: process {driver} of {owner.name}")
         if fault == "late request":
-            self.hold_a_request(owner)
+            self.hold_a_request(owner, colleague)
         elif fault in ("suspended", "killed"):
             os.kill(driver, signal.SIGSTOP if fault == "suspended" else signal.SIGKILL)
         else:
@@ -105,7 +105,7 @@ class History:
         driver = self.team.driver()
         owner = self.team.account_of(driver)
         colleague = next(account for account in self.team.accounts if account is not owner)
-        self.begin(fault, driver, owner)
+        self.begin(fault, driver, owner, colleague)
         order = self.next_order(may_cancel)
         is_race = fault in ("suspended", "frozen") and not self.is_cancelled and self.random.random() < 0.5
         self.give_at_once([colleague, colleague] if is_race else [colleague], order)

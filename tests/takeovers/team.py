@@ -58,9 +58,10 @@ class Kafka:
                 self.store.change({"topics": {"orders": {"partitions": {number: {"epoch": 2}}}}})
 
     def finish_moves(self):
+        """The logs shrink, because whole copies at once would exceed the throttle."""
         with self.store.lock:
             for number in self.moving():
-                ended = {"replicas": [TARGETS[number]], "isr": None, "adding": [], "removing": []}
+                ended = {"replicas": [TARGETS[number]], "isr": None, "adding": [], "removing": [], "size": 0}
                 self.store.change({"topics": {"orders": {"partitions": {number: ended}}}})
 
 

@@ -123,28 +123,6 @@ static void a_run_without_a_holder_has_lost_its_driver_unless_that_left_on_purpo
 	assert_string_equal(cause(), "none");
 }
 
-static void a_pause_that_the_brokers_refuse_needs_a_person_soon(void **state)
-{
-	enum { CLUSTER_FORBIDDEN = 31 };
-
-	assert_string_equal(cause_after(3000), "none");
-	order(ORDER_PAUSE);
-	for (dur_ms end = fp->fx->at + 20000; fp->fx->at < end;) {
-		read_cluster();
-		struct command *cm = driver_step(driver, &facts);
-
-		for (size_t i = 0; cm && i < cm->n_items; i++) {
-			cm->items[i].state = ITEM_FAILED;
-			cm->items[i].kafka_error = CLUSTER_FORBIDDEN;
-		}
-		if (cm)
-			driver_sent(driver, &facts, cm, 0, NULL);
-		command_free(&cm);
-	}
-	assert_true(run->has_open_order);
-	assert_string_equal(cause(), "throttle-refused");
-}
-
 static void a_driver_that_is_stalled_or_cannot_act_needs_a_person(void **state)
 {
 	struct driver_status status = { .blocker = "Broker 2 is down." };
@@ -192,7 +170,7 @@ static void a_broken_throttle_counts_also_after_the_driver_has_left(void **state
 	assert_string_equal(cause_after(1000), "none");
 }
 
-static void a_throttle_that_cannot_be_set_counts_after_a_minute(void **state)
+static void a_pause_that_the_brokers_refuse_counts_after_10_s(void **state)
 {
 	cause_after(1000);
 	fixture_plan_topic(fp, "t", "1,4,3 1,2", 1000);
@@ -201,8 +179,8 @@ static void a_throttle_that_cannot_be_set_counts_after_a_minute(void **state)
 	assert_string_equal(cause_after(3000), "none");
 	is_forbidden = true;
 	order(ORDER_PAUSE);
-	assert_string_equal(cause_after(50000), "none");
-	cause_after(20000);
+	assert_string_equal(cause_after(5000), "none");
+	cause_after(15000);
 	for (int second = 0; second < 130; second++) /* also during the retries */
 		assert_string_equal(cause_after(1000), "throttle-refused");
 }
@@ -303,12 +281,11 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_run_without_a_holder_has_lost_its_driver_unless_that_left_on_purpose),
-		TEST(a_pause_that_the_brokers_refuse_needs_a_person_soon),
 		TEST(a_driver_that_is_stalled_or_cannot_act_needs_a_person),
 		TEST(a_fill_limit_counts_when_no_move_can_free_the_space),
 		TEST(a_pause_for_a_full_disk_counts_until_a_person_decides),
 		TEST(a_broken_throttle_counts_also_after_the_driver_has_left),
-		TEST(a_throttle_that_cannot_be_set_counts_after_a_minute),
+		TEST(a_pause_that_the_brokers_refuse_counts_after_10_s),
 		TEST(a_throttle_on_a_dead_broker_counts_until_the_run_is_closed),
 		TEST(topics_that_cannot_be_identified_need_a_person),
 		TEST(a_run_that_waits_for_a_broker_needs_no_person),
