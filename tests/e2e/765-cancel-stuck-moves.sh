@@ -17,7 +17,7 @@ plan() { # TOPIC=BROKER...
     printf '%s\n' "$@" | jq -Rn '{version: 1, partitions: [inputs | split("=") |
         {topic: .[0], partition: 0, replicas: [.[1] | tonumber]}]}'
 }
-moving() { batch moves --json | jq -r '[.items[].topic] | join(" ")'; }
+moving() { batch moves --json | jq -r '[.items[] | select(.phase != "waiting-for-run").topic] | join(" ")'; }
 replicas() { batch describe --json | jq -r '[.items[] | "\(.topic)\(.replicas)"] | join(" ")'; }
 dir_of() { batch dirs --replicas --topic "$1" --json | jq -r '.items[].log_dir'; }
 
