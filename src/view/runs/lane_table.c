@@ -111,7 +111,7 @@ static bool is_idle(const struct run_lane *lane)
 /* The bar's scale: the broker's throttle, or the fastest rate. */
 static struct cell gauge_cell(const struct lane_table *table, const struct run_lane *lane)
 {
-	bool is_paused = table->run->mode == RUN_PAUSED;
+	bool is_paused = table->run->mode == RUN_PAUSED && !table->run->has_open_order;
 	int64_t throttle = is_paused ? throttle_of(table->run, lane) : lane->throttle;
 	int64_t scale = throttle > 0 ? throttle : table->fastest;
 	const char *remark = "", *own = rate_text(table, throttle);

@@ -41,6 +41,8 @@ static const char *wait_of_driver(const struct run_entry *entry)
 	const struct driver_status *status = run_entry_status(entry);
 	const struct run *run = entry->run;
 
+	if (run->mode == RUN_PAUSED && run->has_open_order && entry->held != HELD_BY_NONE)
+		return "not paused yet";
 	if (run->mode == RUN_PAUSED || entry->held == HELD_BY_NONE)
 		return "waits for you";
 	if (status && status->is_giving_way)

@@ -26,13 +26,16 @@ static const char *next_text(
 	const struct driver_status *status = run_entry_status(entry);
 	const struct run *run = entry->run;
 
-	if (run_entry_allows_takeover(entry) && run->mode == RUN_PAUSED && run->has_open_order)
-		return "{Pause-run} to take over, and put the pause in force.";
+	bool is_pausing = run->mode == RUN_PAUSED && run->has_open_order;
+
+	if (is_pausing && (run_entry_allows_takeover(entry) || entry->held == HELD_BY_NONE))
+		return "The copies may still have their rate. {Pause-run} to repeat the pause in a "
+		       "new process.";
 	if (run_entry_allows_takeover(entry))
 		return "{Resume} to take over the run in a new process. A pause, a new throttle or "
 		       "a "
 		       "cancel takes over too.";
-	if (run->mode == RUN_PAUSED && run->has_open_order && entry->held != HELD_BY_NONE)
+	if (is_pausing)
 		return "kafops is setting the low rate on the brokers.";
 	if (status && status->has_full_dir)
 		return "{Cancel-full} to cancel the copies into the full disk, or free space and "

@@ -14,6 +14,20 @@ static void a_paused_run_states_what_its_copies_still_receive(void **state)
 	assert_shows(&progress_page, "up to 93 KiB/s");
 }
 
+static void a_pause_that_is_only_saved_is_not_shown_as_in_force(void **state)
+{
+	start_run();
+	sizes(1000, 400);
+	run->mode = RUN_PAUSED;
+	run->has_open_order = true;
+	assert_shows(&progress_page, "PAUSING");
+	assert_lacks(&progress_page, "] paused");
+	assert_lacks(&progress_page, "stays paused");
+	assert_lacks(&progress_page, "up to 93 KiB/s");
+	entry.held = HELD_BY_NONE;
+	assert_shows(&progress_page, "The copies may still have their rate");
+}
+
 static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **state)
 {
 	start_run();
@@ -194,6 +208,7 @@ static void brokers_without_room_follow_the_log(void **state)
 
 static const struct CMUnitTest tests[] = {
 	TEST(a_paused_run_states_what_its_copies_still_receive),
+	TEST(a_pause_that_is_only_saved_is_not_shown_as_in_force),
 	TEST(a_broker_has_its_rate_against_its_throttle_and_over_time),
 	TEST(the_page_names_what_limits_the_run),
 	TEST(a_broker_between_two_copies_keeps_its_rate),
