@@ -106,6 +106,7 @@ libcore_a_SOURCES = \
 	include/core/reassign/shares.h \
 	include/core/removal/newcomer.h \
 	include/core/removal/removal.h \
+	include/core/removal/succession.h \
 	include/core/rescue/offline.h \
 	include/core/reset/csv.h \
 	include/core/reset/target.h \
@@ -392,6 +393,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/shares.c \
 	src/core/removal/newcomer.c \
 	src/core/removal/removal.c \
+	src/core/removal/succession.c \
 	src/core/rescue/offline.c \
 	src/core/reset/csv.c \
 	src/core/reset/target.c \
@@ -419,6 +421,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/driver.c \
 	src/core/run/driver/follow.c \
 	src/core/run/driver/gates.c \
+	src/core/run/driver/handover.c \
 	src/core/run/driver/limits.c \
 	src/core/run/driver/lists.c \
 	src/core/run/driver/load.c \

@@ -42,7 +42,10 @@ class Case:
     topics: list
     throttle: int = 2 * MB
     is_timed: bool = True  # False: one drain by kafops, not compared with Kafka's tool
-    known_limit: float = RATIO_MAX  # above that: a goal that isn't reached; see doc/speed.md
+    goal: float = RATIO_MAX
+    known_limit: float = 0  # up to this, a missed goal doesn't fail; see doc/speed.md
+    brokers: int = 4
+    factor: int = 2
     is_log_dir: bool = False  # True: the replicas move from d1 to d2 of the same broker
 
 
@@ -52,10 +55,11 @@ CASES = {
     "mixed": Case("4.4.0", MIXED),
     "many": Case("4.4.0", [Topics(4, 80, 1_250_000), Topics(36, 80, 2_500)]),
     "zookeeper": Case("2.8.2", MIXED),
-    "large": Case("4.4.0", [Topics(4, 8, 12_500_000)], known_limit=1.25),
+    "large": Case("4.4.0", [Topics(4, 8, 12_500_000)], goal=1.0),
+    "eight": Case("4.4.0", [Topics(7, 16, 12 * MB)], goal=0.8, brokers=8, factor=3),
     "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)],
                    known_limit=1.25),
-    "log-dir": Case("4.4.0", [Topics(4, 16, 5 * MB)], known_limit=1.25, is_log_dir=True),
+    "log-dir": Case("4.4.0", [Topics(4, 16, 5 * MB)], goal=1.08, is_log_dir=True),
     "holds": Case("4.4.0", HALF_MB, throttle=4 * MB, is_timed=False),
     "holds-zookeeper": Case("2.8.2", HALF_MB, is_timed=False),
 }
@@ -95,7 +99,9 @@ class Sample:
 class Timeline:
     """A copy counts until the drained broker has dropped its replica."""
 
-    def __init__(self, items):
+    def __init__(self, items, cluster):
+        self.cluster = cluster
+        self.leaders = {f"{item['topic']}-{item['partition']}": item["replicas"][0] for item in items}
         self.open = {f"{item['topic']}-{item['partition']}": item for item in items}
         self.sizes = Counter()
         self.copied = Counter()
@@ -118,13 +124,35 @@ class Timeline:
         self.copied.update(dict.fromkeys(lanes, gain))
 
     def read_disks(self):
-        folders = {broker: folders_of(broker) for broker in range(DRAINED, 0, -1)}
-        for name, item in list(self.open.items()):
-            target, leader = item["adding"][0], item["replicas"][0]
-            if name in folders[target]:
-                self.count(name, folders[target][name], (target, "in"), (leader, "out"))
-            if name not in folders[DRAINED]:
-                del self.open[name]
+        """Bytes of a sample in which the leader has changed count for both leaders."""
+        folders = {broker: folders_of(broker) for broker in sorted(self.cluster.racks, key=DRAINED.__ne__)}
+        copies = {name: folders[item["adding"][0]][name] for name, item in self.open.items()
+                  if name in folders[item["adding"][0]]}
+        before = dict(self.leaders)
+        self.read_leaders([name for name in copies if name in folders[DRAINED]])
+        for name, folder in copies.items():
+            self.count(name, folder, (self.open[name]["adding"][0], "in"),
+                       *{(before[name], "out"), (self.leaders[name], "out")})
+        for name in self.open.keys() - folders[DRAINED].keys():
+            del self.open[name]
+
+    def read_leaders(self, moving):
+        """Only for large partitions whose next leader is in sync, because kcat costs processor time."""
+        def may_change(name):
+            item = self.open[name]
+            first = item["target_replicas"][0]
+            is_large = item["bytes_to_copy"] > 6 * MB
+            return is_large and first != self.leaders[name] and first in item["replicas"]
+
+        names = set(filter(may_change, moving))
+        if not names:
+            return
+        answer = json.loads(subprocess.check_output(["kcat", "-L", "-J", "-b", self.cluster.servers]))
+        for topic in answer["topics"]:
+            for part in topic["partitions"]:
+                name = f"{topic['topic']}-{part['partition']}"
+                if name in names and DRAINED in (replica["id"] for replica in part["replicas"]):
+                    self.leaders[name] = part["leader"]
 
     def lead(self, throttle):
         """The most bytes by which a broker has exceeded the throttle between any two samples."""
@@ -167,16 +195,20 @@ class Drain:
         return [os.environ["KAFOPS"], *map(str, args), *self.cluster.source()]
 
     def has_each_log_once(self):
-        n_logs = 2 * sum(topics.count * topics.partitions for topics in self.case.topics)
+        n_logs = self.case.factor * sum(topics.count * topics.partitions for topics in self.case.topics)
         return n_logs == sum(name.startswith("t") for folder in HOME.glob("broker-*/d[12]")
                              for name in os.listdir(folder))
 
+    def replicas_of(self, number, partition):
+        """Each broker leads an equal part of each topic, and follows in equal parts."""
+        n = self.case.brokers
+        shifts = [0, *(1 + (partition // n + number + i) % (n - 1) for i in range(self.case.factor - 1))]
+        return ":".join(str(1 + (partition + shift) % n) for shift in shifts)
+
     def create_topics(self):
-        """Each broker leads a quarter of each topic, and follows in another quarter."""
         every = [topics for topics in self.case.topics for _ in range(topics.count)]
         for number, topics in enumerate(every):
-            lists = [f"{1 + p % 4}:{1 + (p + 1 + (p // 4 + number) % 3) % 4}"
-                     for p in range(topics.partitions)]
+            lists = [self.replicas_of(number, partition) for partition in range(topics.partitions)]
             self.cluster.topics_tool("--create", "--topic", f"t{number}",
                                      "--replica-assignment", ",".join(lists))
         assert happens(self.has_each_log_once, 600)
@@ -229,7 +261,7 @@ class Drain:
         """The tool's --verify, which removes the throttles, isn't timed."""
         planned = json.loads(PLAN.read_text())["partitions"]
         PLAN.write_text(plan_text(*(self.plan_entry(part, 2) for part in planned)))
-        timeline = self.timeline_class(self.items)
+        timeline = self.timeline_class(self.items, self.cluster)
         with running([SANDBOX, "kafka", "reassign-partitions", "--bootstrap-server", self.cluster.servers,
                       "--execute", "--reassignment-json-file", PLAN,
                       self.throttle_option, str(self.case.throttle)]) as tool:
@@ -242,7 +274,7 @@ class Drain:
         return timeline
 
     def by_kafops(self):
-        timeline = self.timeline_class(self.items)
+        timeline = self.timeline_class(self.items, self.cluster)
         with running(self.kafops("reassign", "--operate", "--execute", "--reassignment-json-file", PLAN,
                                  "--expect-partitions", len(self.items))) as run:
             asking = None
@@ -300,8 +332,8 @@ class Drain:
         seconds = timeline.samples[-1].ended
         ahead = timeline.lead(self.case.throttle) / self.case.throttle
         figures = self.judge(timeline) if who == "kafops" else ""
-        print(f"  {who}: {len(self.items):,} partitions in {seconds:.1f} s, "
-              f"at most {ahead:.1f} s ahead of the throttle{figures}", flush=True)
+        print(f"  {who}: {len(self.items):,} partitions in {seconds:.1f} s "
+              f"(floor {self.least_seconds():.0f} s), at most {ahead:.1f} s ahead of the throttle{figures}", flush=True)
         if os.environ.get("TIMELINE"):
             timeline.show()
         return seconds, self.least_seconds()
@@ -316,10 +348,10 @@ class Drain:
         tool, ours = map(statistics.median, paces.values())
         ratio = ours / max(tool, 1)
         print(f"  kafops / the slower of Kafka's tool and the throttle: {ratio:.2f} "
-              f"(limit {RATIO_MAX})")
-        if RATIO_MAX < ratio <= self.case.known_limit:
+              f"(limit {self.case.goal})")
+        if self.case.goal < ratio <= self.case.known_limit:
             print("  known limit: this drain misses the goal")
-        self.require(ratio <= self.case.known_limit, "the drain is too slow")
+        self.require(ratio <= max(self.case.goal, self.case.known_limit), "the drain is too slow")
 
 
 class LogDirDrain(Drain):
@@ -341,7 +373,7 @@ def start_cluster(case):
     options = [word for setting in SETTINGS for word in ("--set", f"*:{setting}")]
     if case.kafka >= "4":
         options.append("--kraft")
-    return Cluster(case.kafka, "----", "--broker-jvm", "-Xmx1g", *options)
+    return Cluster(case.kafka, "-" * case.brokers, "--broker-jvm", "-Xmx1g", *options)
 
 
 def passes(name, rounds):

@@ -36,7 +36,10 @@ PHASES = ("before the run file", "before the first request of a process",
 
 
 class Run:
-    """Has its own topic and journal. Each partition changes a broker, a log dir and its leader."""
+    """Has its own topic and journal. Each partition changes a broker, a log dir and its leader.
+
+    The first partition's new leader has a replica already, so it is elected as the copy begins.
+    """
 
     def __init__(self, cluster, topic):
         self.cluster, self.topic = cluster, topic
@@ -48,18 +51,20 @@ class Run:
         self.n_copying = self.n_in_console = 0
         orders = [self.random.sample(BROKERS, 3) for _ in range(3)]
         foreign_list = ["--config", f"follower.replication.throttled.replicas=0:{orders[0][1]}"]
-        cluster.create(topic, [order[:2] for order in orders],
-                       *self.random.choice([[], foreign_list]))
+        lists = [order[:2] for order in orders]
+        lists[0].reverse()
+        cluster.create(topic, lists, *self.random.choice([[], foreign_list]))
         self.plan = [self.plan_partition(p, *order) for p, order in enumerate(orders)]
         named_plan = {**json.loads(plan_text(*self.plan)), "goal": topic}
         (self.folder / "plan.json").write_text(json.dumps(named_plan))
 
     def plan_partition(self, partition, stays, _leaves, joins):
-        self.cluster.must("produce", self.topic, partition, 300)
+        self.cluster.must("produce", self.topic, partition, 300 if partition else 400)
         present = disks()[f"{self.topic}-{partition}", stays][0]
         dirs = [log_dir(joins, self.random.choice((1, 2))),
                 log_dir(stays, 2 if present.endswith("1") else 1)]
-        return entry(self.topic, [joins, stays], partition, log_dirs=dirs)
+        step = 1 if partition else -1
+        return entry(self.topic, [joins, stays][::step], partition, log_dirs=dirs[::step])
 
     def saved(self):
         runs = [json.loads(path.read_text()) for path in RUNS.glob("*/*.json")]

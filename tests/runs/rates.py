@@ -108,6 +108,12 @@ def one_copy(t):
     copy_to_one_broker(t, 1, 7000, 1_000_000)
 
 
+def sender_of(item):
+    """The run elects a first replica that stays."""
+    first = item["target_replicas"][0]
+    return first if first in item["replicas"] else item["replicas"][0]
+
+
 @scenario
 def drain(t):
     throttle, records = 1_000_000, 900
@@ -119,7 +125,7 @@ def drain(t):
     entries = json.loads(PLAN.read_text())["partitions"]
     total, seconds = measure(t, lambda: Run(t, entries, "--reassignment-json-file", PLAN, "--throttle",
                                             throttle, "--expect-partitions", len(entries)), throttle, records)
-    sent = [sum(item["bytes_to_copy"] for item in items if item["replicas"][0] == b) for b in t.cluster.racks]
+    sent = [sum(item["bytes_to_copy"] for item in items if sender_of(item) == b) for b in t.cluster.racks]
     use = max(*total.values(), *sent) / seconds / throttle
     figure(f"{t.cluster.version} drain: the busiest broker used {use:.0%} of the throttle")
     assert use >= 0.8, use

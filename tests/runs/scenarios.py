@@ -4,13 +4,14 @@
 import copy
 import json
 import signal
+import subprocess
 import time
 from datetime import datetime, timezone
 
 import debugger
-from cluster import PLAN, disks, entry, log_dir, plan_text, sandbox
+from cluster import HERE, PLAN, SANDBOX, disks, entry, log_dir, plan_text, sandbox
 from judge import judge, seconds
-from tap import equal, note, wait
+from tap import equal, figure, note, wait
 from trial import FAST, FOLLOWER_LIST, FOLLOWER_RATE, SLOW, Run
 
 SCENARIOS = {}
@@ -107,6 +108,45 @@ def new_topic_on_drained(t):
     t.create([t.a], records=1, topic="late")
     run.finish(5)
     assert f"Broker {t.a} has 1 new partition" in run.report(), run.report()
+
+
+# ---- Leaders move first
+
+def leads(t, broker, partition=0):
+    wait(f"broker {broker} as the leader", lambda: t.cluster.state(t.topic, partition)["leader"] == broker)
+
+
+@scenario
+def early_leader_cancelled(t):
+    t.create([t.a, t.b])
+    run = copying(t, [t.b, t.c])
+    leads(t, t.b)
+    run.process.kill()
+    run.process.wait()
+    run.resume()
+    run.says("Resumed")
+    t.change("--cancel", run.id)
+    run.ends(5, "cancelled")
+    equal(t.cluster.state(t.topic)["leader"], t.a)
+
+
+@scenario
+def drain_with_clients(t):
+    """Each partition needs two of Kafka's bursts, so the clients see it move under its new leader."""
+    others = [t.b, t.c, t.controller]
+    orders = [others[i:] + others[:i] for i in range(3)]
+    t.create(*([t.a, *order[:2]] for order in orders))
+    command = [SANDBOX, "kafka", HERE.parent / "runs/BusyClients.java", t.cluster.servers, t.topic, "3"]
+    clients = subprocess.Popen(command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    t.processes.append(clients)
+    assert "ready\n" in clients.stdout
+    run = t.start(*orders, options=("--throttle", "700KB"))
+    run.ends(0, *["done"] * 3)
+    seen = json.loads(clients.communicate(timeout=60)[0].splitlines()[-1])
+    figure(f"{t.cluster.version}: {seen['acknowledged']} records with acks=all, {seen['missed']} missed; "
+           f"the slowest write took {seen['slowest_ms']} ms")
+    equal((seen["failed"], seen["missed"]), (0, 0))
+    assert any(record.get("command") == "elect-leaders" for record in t.journal())
 
 
 # ---- Brokers and controllers fail

@@ -32,6 +32,7 @@ tests_sim_runs_simruns_SOURCES = \
 	tests/sim/runs/main.c \
 	tests/sim/runs/pacing.c \
 	tests/sim/runs/polled.c tests/sim/runs/process.c \
+	tests/sim/runs/quota.c \
 	tests/sim/runs/requests.c \
 	tests/sim/runs/scenarios.c \
 	tests/sim/runs/world.c \

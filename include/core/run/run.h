@@ -55,6 +55,8 @@ struct run_part {
 	bool is_accepted;     /* the controller has accepted the reassignment */
 	bool has_arrived;     /* the replica list has been as planned */
 	bool reuses_old_copy; /* the check has accepted an old copy on a target */
+	/* The run may have moved the leader from the first original replica, before the copy. */
+	bool has_moved_leader;
 };
 
 /* A broker's rate that the run has set, or is about to set. */

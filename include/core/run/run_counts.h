@@ -19,6 +19,8 @@ struct run_counts run_counts_of(const struct run *run, const struct cluster *cl)
 /* What replica `i` of the target needs. */
 enum copy_kind part_copy_kind(const struct run_part *part, size_t i);
 size_t part_count_copies(const struct run_part *part);
+/* The broker that will probably send the copies of a partition that `leader` leads now. */
+int32_t run_likely_sender(const struct run *run, const struct run_part *part, int32_t leader);
 bool run_has_copy(const struct run *run, enum copy_kind kind);
 bool part_copy_is_complete(const struct run_part *part, size_t i, const struct cluster *cl);
 /* At least part->copied, and at most part->bytes. */

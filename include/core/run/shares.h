@@ -16,12 +16,16 @@ struct rate_shares {
 	size_t n_brokers;
 	struct broker_limit {
 		int64_t in, out; /* the throttle, unless the caller lowers it */
+		int64_t backlog; /* bytes that the broker has yet to receive; 0: unknown */
 	} * limits;
 	struct share_copy {
 		size_t leader, target;
 		int64_t writes; /* of producers to the partition; -1: unknown */
 		int64_t fetch;  /* bytes that arrive at once, however low the rate */
 		bool may_end_unseen;
+		bool has_successor; /* which may become the leader at any moment */
+		size_t successor;
+		size_t n_sharing; /* of the target's rate, at least; set by shares_divide_rate */
 	} * copies;
 	size_t n, cap;
 	struct broker_share {
@@ -29,7 +33,9 @@ struct rate_shares {
 		size_t n_in, n_out;
 		size_t n_in_seen; /* copies whose end changes the rates at once */
 		double writes_in, writes_out, fetch_in, fetch_out;
-		double demand; /* what it would send, if each target had its whole limit */
+		double demand;   /* what it would send at the targets' present rates */
+		double overload; /* the highest among its senders: demand by limit */
+		double exact_rate;
 	} * brokers;
 };
 

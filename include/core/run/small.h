@@ -7,6 +7,7 @@
 
 /* A partition is small if all its copies together take at most this time at the throttle. */
 enum { SMALL_COPY_SECONDS = 3 };
+enum { UNTHROTTLED_SMALL_BYTES = 1 << 20 }; /* one fetch */
 /* The other copies get at least so many times the rate of their producers, and of Kafka's floor. */
 enum { WRITES_SHARE = 4 };
 /* An empty partition holds a slot of --parallel for this time: usually, and at most. */
@@ -28,6 +29,14 @@ static inline int partitions_per_second(const struct cluster *cl)
 	bool has_zookeeper = behaviour_of(cl)->has_znodes || behaviour_of(cl)->hides_zookeeper;
 
 	return has_zookeeper ? 8 : 35;
+}
+
+/* `bytes` are those of all copies of a partition. Its leader doesn't change before they end. */
+static inline bool copies_are_small(int64_t bytes, int64_t throttle)
+{
+	if (throttle <= 0)
+		return bytes < UNTHROTTLED_SMALL_BYTES;
+	return (double)bytes <= (double)throttle * SMALL_COPY_SECONDS;
 }
 
 /* The number of such copies decides how long they take, not their bytes. */

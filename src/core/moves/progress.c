@@ -183,8 +183,11 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	add_leader_throttle(ta, copy, throttle);
 	if (kind != COPY_BETWEEN_BROKERS || throttle == 0)
 		return;
-	struct copy_lane *sent = lane_of(ta,
-		copy && copy->source >= 0 ? copy->source : part->original.replicas[0], LANE_SENT);
+	int32_t sender = run_likely_sender(run, part, part->original.replicas[0]);
+
+	if (copy && copy->source >= 0)
+		sender = copy->source;
+	struct copy_lane *sent = lane_of(ta, sender, LANE_SENT);
 
 	if (part->state == PART_WAITING && part->bytes > 0)
 		lane->has_small |= part->bytes / SMALL_COPY_SECONDS <= throttle;

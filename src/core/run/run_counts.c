@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/freshness.h"
 #include "core/run/part.h"
+#include "core/run/small.h"
 
 enum copy_kind part_copy_kind(const struct run_part *part, size_t i)
 {
@@ -24,6 +25,18 @@ size_t part_count_copies(const struct run_part *part)
 	for (size_t i = 0; i < part->target.n_replicas; i++)
 		n += part_copy_kind(part, i) != COPY_NONE;
 	return n;
+}
+
+int32_t run_likely_sender(const struct run *run, const struct run_part *part, int32_t leader)
+{
+	const struct plan_entry *original = &part->original;
+	int32_t first = part->target.replicas[0];
+
+	if (run->settings.no_elect || run->settings.no_wait || !plan_entry_has(original, first))
+		return leader;
+	if (first == original->replicas[0] || copies_are_small(part->bytes, run_throttle_now(run)))
+		return leader;
+	return first;
 }
 
 bool run_has_copy(const struct run *run, enum copy_kind kind)

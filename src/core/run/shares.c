@@ -5,11 +5,17 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "base/minmax.h"
 #include "core/run/small.h"
 
 /* The last fetch of each quota window may exceed the rate. Kafka itself keeps about 1 s below it.
  */
 enum { FETCH_SECONDS = 2 };
+/* Coarse, because each change rewrites rates. At the least weight, a copy still outruns its writes.
+ */
+enum { WEIGHT_MOST = 4, WEIGHT_LEAST = 2 };
+/* Each round hands out what the last one has left of the senders' limits. */
+enum { ROUNDS = 4 };
 
 void shares_init(struct rate_shares *sh, size_t n_brokers, int64_t throttle, bool is_final)
 {
@@ -38,7 +44,7 @@ static bool may_end_unseen(const struct rate_shares *sh, const struct share_copy
 }
 
 /* Assumes each leader's worst case: other leaders' copies have ended, if they may end unseen. */
-static void add_demands(struct rate_shares *sh)
+static void count_sharers(struct rate_shares *sh)
 {
 	uint32_t *n_unseen = NULL; /* by leader, then by target */
 
@@ -52,50 +58,118 @@ static void add_demands(struct rate_shares *sh)
 		n_unseen[copy->leader * sh->n_brokers + copy->target]++;
 	}
 	for (size_t i = 0; i < sh->n; i++) {
-		const struct share_copy *copy = &sh->copies[i];
-		size_t n_sharing = sh->brokers[copy->target].n_in_seen +
-			(n_unseen ? n_unseen[copy->leader * sh->n_brokers + copy->target] : 0);
+		struct share_copy *copy = &sh->copies[i];
 
-		sh->brokers[copy->leader].demand +=
-			(double)sh->limits[copy->target].in / (double)n_sharing;
+		copy->n_sharing = sh->brokers[copy->target].n_in_seen;
+		if (n_unseen)
+			copy->n_sharing += n_unseen[copy->leader * sh->n_brokers + copy->target];
 	}
 	mem_free(&n_unseen);
 }
 
-void shares_divide_rate(struct rate_shares *sh)
-{
-	struct broker_share *brokers = memset(sh->brokers, 0, sh->n_brokers * sizeof(*brokers));
+/* The one or two brokers that a copy counts against. */
+struct senders {
+	size_t v[2], n;
+};
 
+static struct senders senders_of(const struct share_copy *copy)
+{
+	if (!copy->has_successor)
+		return (struct senders){ .v = { copy->leader }, .n = 1 };
+	return (struct senders){ .v = { copy->successor, copy->leader }, .n = 2 };
+}
+
+static void count_copies(struct rate_shares *sh)
+{
+	memset(sh->brokers, 0, sh->n_brokers * sizeof(*sh->brokers));
 	for (size_t i = 0; i < sh->n; i++) {
 		const struct share_copy *copy = &sh->copies[i];
+		struct broker_share *target = &sh->brokers[copy->target];
+		struct senders senders = senders_of(copy);
 		/* With unknown writes, a copy gets its target for itself. */
 		double writes = copy->writes < 0 ? (double)sh->throttle / WRITES_SHARE
 						 : (double)copy->writes;
 
-		brokers[copy->target].rate = sh->limits[copy->target].in;
-		brokers[copy->target].n_in++;
-		brokers[copy->target].n_in_seen += !may_end_unseen(sh, copy);
-		brokers[copy->target].writes_in += writes;
-		brokers[copy->target].fetch_in += (double)copy->fetch;
-		brokers[copy->leader].n_out++;
-		brokers[copy->leader].fetch_out += (double)copy->fetch;
-		brokers[copy->leader].writes_out += writes;
+		target->n_in++;
+		target->n_in_seen += !may_end_unseen(sh, copy);
+		target->writes_in += writes;
+		target->fetch_in += (double)copy->fetch;
+		for (size_t k = 0; k < senders.n; k++) {
+			struct broker_share *sender = &sh->brokers[senders.v[k]];
+
+			sender->n_out++;
+			sender->fetch_out += (double)copy->fetch;
+			sender->writes_out += writes;
+		}
 	}
-	add_demands(sh);
-	for (size_t i = 0; i < sh->n; i++) {
-		const struct share_copy *copy = &sh->copies[i];
+}
+
+/* With rates by their backlogs, the targets of a leader end together. */
+static void start_by_backlog(struct rate_shares *sh)
+{
+	int64_t most = 0;
+
+	for (size_t i = 0; i < sh->n_brokers; i++)
+		if (sh->brokers[i].n_in > 0)
+			most = MAX(most, sh->limits[i].backlog);
+	for (size_t i = 0; i < sh->n_brokers; i++) {
+		int weight = WEIGHT_MOST;
+
+		if (most > 0 && !sh->is_final) {
+			double part = (double)sh->limits[i].backlog / (double)most;
+
+			weight = MAX((int)(part * WEIGHT_MOST + 0.5), WEIGHT_LEAST);
+		}
+		sh->brokers[i].exact_rate = (double)sh->limits[i].in * weight / WEIGHT_MOST;
+	}
+}
+
+/* Lowers or raises each rate until the target's busiest sender is at its limit, or below. */
+static void fit_rates(struct rate_shares *sh)
+{
+	struct broker_share *brokers = sh->brokers;
+
+	for (size_t i = 0; i < sh->n_brokers; i++)
+		brokers[i].demand = brokers[i].overload = 0;
+	for (const struct share_copy *copy = sh->copies; copy < sh->copies + sh->n; copy++) {
+		struct senders senders = senders_of(copy);
+
+		for (size_t k = 0; k < senders.n; k++)
+			brokers[senders.v[k]].demand +=
+				brokers[copy->target].exact_rate / (double)copy->n_sharing;
+	}
+	for (const struct share_copy *copy = sh->copies; copy < sh->copies + sh->n; copy++) {
+		struct senders senders = senders_of(copy);
 		struct broker_share *target = &brokers[copy->target];
-		double overload =
-			brokers[copy->leader].demand / (double)sh->limits[copy->leader].out;
 
-		/* The small terms absorb the rounding of the sum. */
-		if (overload < 1.000001)
-			continue;
-		int64_t rate = (int64_t)((double)sh->limits[copy->target].in / overload + 0.001);
+		for (size_t k = 0; k < senders.n; k++) {
+			size_t at = senders.v[k];
+			double overload = brokers[at].demand / (double)sh->limits[at].out;
 
-		if (rate < target->rate)
-			target->rate = rate > 0 ? rate : 1;
+			target->overload = MAX(target->overload, overload);
+		}
 	}
+	for (size_t i = 0; i < sh->n_brokers; i++)
+		if (brokers[i].n_in > 0)
+			brokers[i].exact_rate = MIN(brokers[i].exact_rate / brokers[i].overload,
+				(double)sh->limits[i].in);
+}
+
+void shares_divide_rate(struct rate_shares *sh)
+{
+	int n_rounds = sh->is_final ? 1 : ROUNDS;
+
+	count_copies(sh);
+	if (sh->n == 0)
+		return;
+	count_sharers(sh);
+	start_by_backlog(sh);
+	for (int i = 0; i < n_rounds; i++)
+		fit_rates(sh);
+	/* The small term absorbs the rounding of the sums. */
+	for (struct broker_share *br = sh->brokers; br < sh->brokers + sh->n_brokers; br++)
+		if (br->n_in > 0)
+			br->rate = MAX((int64_t)(br->exact_rate + 0.001), 1);
 }
 
 /* A target may always have one copy. But one leader can't feed any number of such targets. */

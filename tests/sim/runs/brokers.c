@@ -163,10 +163,10 @@ static int64_t follower_quota(const struct world *w, int32_t id)
 	return w->defect == DOUBLES_RATE ? 2 * rate : w->defect == HALVES_RATE ? rate / 2 : rate;
 }
 
-static void copy(struct world *w, struct sim_part *pt, int32_t id, int64_t rate)
+int64_t broker_copy(struct world *w, struct sim_part *pt, int32_t id, int64_t most)
 {
 	struct sim_log *log = &pt->logs[id];
-	int64_t bytes = MIN(rate / TICKS, pt->bytes - log->bytes);
+	int64_t bytes = MIN(most, pt->bytes - log->bytes);
 
 	log->bytes += bytes;
 	if (pt->adding & BIT(id) && !log->was_in_sync) {
@@ -175,6 +175,7 @@ static void copy(struct world *w, struct sim_part *pt, int32_t id, int64_t rate)
 		if (pt == w->parts && log->bytes > pt->bytes / 3)
 			world_reach(w, pt->owner, AT_COPYING);
 	}
+	return bytes;
 }
 
 /* A listed replica in the ISR is never delayed, but its bytes count against the rate. */
@@ -196,10 +197,16 @@ static void fetch(struct world *w, int32_t id)
 			n_listed += pt->logs[id].is_listed;
 		}
 	}
-	for (int64_t i = 0; i < n && w->now >= w->copies_from; i++)
-		copy(w, copies[i], id,
-			copies[i]->logs[id].is_listed ? MAX(quota / n_listed, FLOOR_RATE)
-						      : FULL_SPEED / n);
+	if (w->now < w->copies_from)
+		return;
+	for (int64_t i = 0; i < n; i++) {
+		if (!copies[i]->logs[id].is_listed)
+			broker_copy(w, copies[i], id, FULL_SPEED / n / TICKS);
+		else if (!w->has_bursts)
+			broker_copy(w, copies[i], id, MAX(quota / n_listed, FLOOR_RATE) / TICKS);
+	}
+	if (w->has_bursts)
+		quota_fetch(w, id, copies, n);
 }
 
 /* One partition at a time, so the others stay at 0 bytes. */

@@ -11,7 +11,7 @@ enum { REACTION_MS = 15000 };
 /* A broker may be ahead of its throttle by the bytes of this time. Kafka averages over 11 s. */
 enum { BURST_SECONDS = 3 };
 /* A copy of so many seconds of the throttle needs no entry in the list. */
-enum { SMALL_SECONDS = 4, WINDOW_SECONDS = 11 };
+enum { SMALL_SECONDS = 4, WINDOW_SECONDS = 11, RACE_SECONDS = 14 };
 enum { LARGE_MB = 55 };
 
 static const char *text_of(struct world *w, const struct replicas *list)
@@ -73,6 +73,38 @@ void check_submission(struct world *w, struct sim_part *pt, const struct replica
 		fail(w, "foreign: kafops overwrote another tool's change of %s", pt->name);
 	if (pt->foreign_target.n && replicas_same(target, &pt->target))
 		pt->foreign_at = INT32_MAX; /* the move is the run's now, so it may cancel it */
+}
+
+static void check_early_election(struct world *w, struct sim_part *pt)
+{
+	const struct run_part *part = run_find(pt->owner->saved, pt->topic->name, pt->id);
+
+	if (pt->logs[pt->replicas.v[0]].is_short)
+		fail(w, "records: a short replica of %s leads before the end", pt->name);
+	EACH_BROKER (w, id)
+		if (pt->logs[id].future_dir && w->version < KAFKA_VERSION(3, 8))
+			fail(w, "retention: %s gets a leader during a move between log dirs",
+				pt->name);
+	/* A fault may have moved the leader since the request. */
+	if (pt->leader == pt->original.v[0] && !part->has_moved_leader && !w->were_brokers_lost)
+		fail(w, "saved: the leader of %s moves before the run file has it", pt->name);
+	pt->replaced_leader = pt->leader;
+	w->n_early_elections++;
+}
+
+void check_election(struct world *w, struct sim_part *pt)
+{
+	bool is_undoing = replicas_same(&pt->replicas, &pt->original) &&
+		!replicas_same(&pt->original, &pt->target);
+
+	if (!pt->owner || pt->foreign_target.n)
+		return;
+	/* Another tool's cancel may have overtaken the election. */
+	if (part_is_moving(pt) || (!is_undoing && !replicas_same(&pt->replicas, &pt->target)))
+		check_early_election(w, pt);
+	else if (is_undoing && !pt->replaced_leader && !w->were_brokers_lost)
+		fail(w, "leader: a cancel elects a leader that the run hadn't moved in %s",
+			pt->name);
 }
 
 void check_discarded(struct world *w, const struct sim_part *pt, int32_t id)
@@ -148,6 +180,8 @@ void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t 
 /* A run may give up a log-dir move that Kafka later continues, but only with a warning. */
 static bool is_given_up(const struct sim_part *pt)
 {
+	if (!pt->owner->saved)
+		return false;
 	const struct run_part *part = run_find(pt->owner->saved, pt->topic->name, pt->id);
 
 	return part && part->state == PART_FAILED && part->error &&
@@ -166,21 +200,31 @@ void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int6
 	check_room(w, pt, id, pt->logs[id].future_dir);
 }
 
+/* Under Kafka's quotas, whole fetches pass the limit, and a leader may win at several targets. */
+static int64_t burst_of(const struct world *w, enum direction direction, int64_t rate)
+{
+	if (!w->has_bursts)
+		return WINDOW_SECONDS * rate;
+	return (direction == SENT ? RACE_SECONDS : WINDOW_SECONDS) * rate + (3 << 20);
+}
+
 /* Kafka enforces what a broker receives. What a leader sends needs a process that adjusts rates. */
 static void check_rate(struct process *pr, int32_t id, enum direction direction)
 {
 	static const char *const verbs[] = { "receives", "sends", "copies between log dirs" };
 	struct copied *tr = &pr->traffic[id][direction];
 	int64_t rate = throttle_of(pr, direction);
+	int64_t burst = burst_of(pr->w, direction, rate);
 
 	tr->excess = MAX(tr->excess - rate * TICK / SECOND, 0);
 	tr->burst = MAX(tr->burst - rate * TICK / SECOND, 0);
 	if (!must_throttle(pr, direction) ||
 		(direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
 		tr->excess = tr->burst = 0;
-	if (pr->w->overshoot_percent > 0) /* only Kafka's whole burst is a limit then */
+	/* Only Kafka's whole burst is a limit then. */
+	if (pr->w->overshoot_percent > 0 || pr->w->has_bursts)
 		tr->excess = 0;
-	if (tr->excess > BURST_SECONDS * rate || tr->burst > WINDOW_SECONDS * rate)
+	if (tr->excess > BURST_SECONDS * rate || tr->burst > burst)
 		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id,
 			verbs[direction], pr->number);
 }
@@ -322,6 +366,18 @@ static bool is_in_doubt(const struct sim_part *pt, const struct run_part *part)
 	return pt->epoch >= 2 && part->error && strstr(part->error, "Either it was lost");
 }
 
+/* Without a lost broker, only the run changes leaders. */
+static void check_leaders(struct world *w, const struct sim_part *pt, bool is_done)
+{
+	if (w->were_brokers_lost)
+		return;
+	if (pt->n_leader_changes > (is_done ? 1 : 2))
+		fail(w, "leader: %s has had %d changes", pt->name, pt->n_leader_changes);
+	if (!is_done && replicas_same(&pt->replicas, &pt->original) && pt->replaced_leader &&
+		pt->leader != pt->replaced_leader && !count_notes(pt->owner, "After the cancel"))
+		fail(w, "leader: %s is cancelled, and silently keeps its new leader", pt->name);
+}
+
 static void check_result(struct world *w, const struct sim_part *pt)
 {
 	const struct run_part *part = run_find(pt->owner->saved, pt->topic->name, pt->id);
@@ -332,6 +388,7 @@ static void check_result(struct world *w, const struct sim_part *pt)
 		!replicas_same(&pt->replicas, &pt->original))
 		fail(w, "result: %s is on %s, neither as planned nor as before", pt->name,
 			text_of(w, &pt->replicas));
+	check_leaders(w, pt, !part || part->state == PART_DONE);
 	if (!part || part->state == PART_DONE)
 		check_done(w, pt);
 	else if (part->state < PART_DONE ||

@@ -81,6 +81,7 @@ static bool keep_only(struct sim_part *pt, unsigned mask)
 		pt->isr &= mask;
 	if (!(mask & BIT(leader)))
 		pt->leader = replicas_among(&pt->replicas, isr & mask).v[0];
+	pt->n_leader_changes += pt->leader != leader;
 	return pt->isr != isr || pt->leader != leader;
 }
 
@@ -158,8 +159,11 @@ int16_t controller_elect(struct world *w, struct sim_part *pt)
 		return INVALID_TOPIC;
 	if (pt->leader == pt->replicas.v[0])
 		return ELECTION_NOT_NEEDED;
-	if (!(pt->isr & live_replicas(w, pt) & BIT(pt->replicas.v[0])))
+	if (!(pt->isr & live_replicas(w, pt) & BIT(pt->replicas.v[0])) ||
+		w->now < w->refuses_elections_until)
 		return PREFERRED_NOT_AVAILABLE;
+	check_election(w, pt);
+	pt->n_leader_changes++;
 	pt->leader = pt->replicas.v[0];
 	raise_epoch(w, pt);
 	return 0;

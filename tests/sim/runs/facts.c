@@ -72,6 +72,11 @@ static void set_session(struct process *pr, bool is_up)
 	model_apply(pr->md, event_new(EV_LOADED, pr->session, NOW(w)));
 }
 
+static int64_t reported_size(const struct world *w, const struct sim_log *log)
+{
+	return log->is_short && w->defect != HIDES_SHORT_LOG ? log->bytes / 2 : log->bytes;
+}
+
 static void describe_dir(struct world *w, int32_t id, int dir, struct disks *ds)
 {
 	const struct sim_dir *state = &w->brokers[id].dirs[dir];
@@ -98,7 +103,7 @@ static void describe_dir(struct world *w, int32_t id, int dir, struct disks *ds)
 		if (log->dir == dir || log->future_dir == dir)
 			disks_add_topic(ds, at, pt->topic->name);
 		if (log->dir == dir)
-			disks_add_replica(ds, pt->id, false, log->bytes, 0);
+			disks_add_replica(ds, pt->id, false, reported_size(w, log), 0);
 		else if (log->future_dir == dir)
 			disks_add_replica(ds, pt->id, true, log->future_bytes,
 				replica_is_online(w, pt, id)
@@ -139,11 +144,13 @@ static struct event *describe_settings(struct world *w, int32_t id)
 	struct event *ev = event_of_broker(EV_BROKER_SETTINGS, id, NULL, NOW(w));
 	struct kafka_config *config = &ev->u.config;
 
-	config->v = mem_array(5, sizeof(*config->v));
+	config->v = mem_array(7, sizeof(*config->v));
 	add_rate(w, id, config, THROTTLE_FOLLOWER_RATE);
 	add_setting(config, "inter.broker.protocol.version",
 		arena_printf(w->ar, "%d.%d", w->version / 100, w->version % 100));
 	add_setting(config, SETTING_BARRIER, w->brokers[id].shows_marker ? SETTING_HIDDEN : NULL);
+	add_setting(config, "log.retention.bytes", "-1");
+	add_setting(config, "log.retention.ms", "-1");
 	add_setting(config, "min.insync.replicas", "1");
 	add_rate(w, id, config, THROTTLE_DIR_RATE);
 	if (!w->is_polled)

@@ -103,6 +103,16 @@ void source_dies(struct world *w, const struct action *ac)
 	kill_for(w, ac->pt->original.v[0], ac->duration);
 }
 
+void successor_dies(struct world *w, const struct action *ac)
+{
+	kill_for(w, ac->pt->target.v[0], ac->duration);
+}
+
+void elections_are_refused(struct world *w, const struct action *ac)
+{
+	w->refuses_elections_until = w->now + ac->duration;
+}
+
 void originals_die(struct world *w, const struct action *ac)
 {
 	for (size_t i = 0; i < ac->pt->original.n; i++)

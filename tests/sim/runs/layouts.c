@@ -2,6 +2,7 @@
 /* Clusters with their plans. The named scenarios aim their faults at the first partition. */
 #include <assert.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "tests/sim/runs/world.h"
@@ -110,6 +111,21 @@ void new_leader(struct world *w)
 	add_brokers(w, 3, 1000);
 	add_run(w, 1, 2);
 	layout_add(w, ORDERS, "1", "2,1", 20);
+}
+
+/* Drains broker 1, which leads all partitions. Brokers 2 and 3 take over. */
+void leader_drain(struct world *w)
+{
+	add_brokers(w, 5, 10000);
+	add_run(w, 2, 0);
+	layout_add(w, ORDERS, "1,2,3", "2,3,4/2", 200)->writes = MB / 1000;
+	layout_add(w, USERS, "1,3", "3,5", 200);
+}
+
+void short_successor(struct world *w)
+{
+	leader_drain(w);
+	w->parts->logs[2].is_short = true;
 }
 
 void born_with_list(struct world *w)
@@ -330,6 +346,47 @@ void wide_drain(struct world *w)
 	}
 }
 
+/* Empties broker 1, which leads one in `n_replicas` partitions. The others take equal parts. */
+static void add_even_drain(struct world *w, int n_parts, int n_replicas, int mb)
+{
+	int n = w->n_brokers - 1, step = 0;
+
+	w->has_bursts = true;
+	add_run(w, 2, 0);
+	for (int i = 0; i < n_parts; i++) {
+		if (i % n == 0)
+			step = (int)draw(w, 1, n - 1);
+		int second = 2 + (i + (step == 1 ? 2 : 1)) % n, target = 2 + (i + step) % n;
+		const char *kept = arena_printf(w->ar, "%d", 2 + i % n);
+
+		if (n_replicas > 2)
+			kept = arena_printf(w->ar, "%s,%d", kept, second);
+		layout_add(w, i % 2, arena_printf(w->ar, i % n_replicas ? "%s,1" : "1,%s", kept),
+			arena_printf(w->ar, "%s,%d", kept, target), mb);
+	}
+}
+
+void drain_of_eight(struct world *w)
+{
+	add_brokers(w, 8, 1000000);
+	add_even_drain(w, 42, 3, 12);
+}
+
+/* Broker 2 has twice as much to receive as broker 3. */
+void unequal_targets(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 3, 0);
+	layout_add(w, ORDERS, "1", "2", 600);
+	layout_add(w, ORDERS, "1", "3", 300);
+}
+
+void drain_of_four(struct world *w)
+{
+	add_brokers(w, 4, 1000000);
+	add_even_drain(w, 16, 2, 13);
+}
+
 /* The writes to all partitions together would use the whole throttle. */
 void busy_drain(struct world *w)
 {
@@ -460,6 +517,19 @@ static const char *random_replicas(struct world *w)
 	return text;
 }
 
+/* Replaces the first replica, and the second becomes the first. NULL: that isn't possible. */
+static const char *random_drain(struct world *w, const char *now)
+{
+	const char *rest = strchr(now, ',');
+	int32_t target = (int32_t)draw(w, 1, w->n_brokers);
+	int dirs[BROKERS + 1];
+	struct replicas list = parse(now, dirs);
+
+	if (!rest || ids_has(list.v, list.n, target))
+		return NULL;
+	return arena_printf(w->ar, "%s,%d", rest + 1, target);
+}
+
 static void add_random_run(struct world *w)
 {
 	int64_t throttle_mb = draw(w, 0, 5) ? draw(w, 2, 10) : 0;
@@ -470,7 +540,8 @@ static void add_random_run(struct world *w)
 		int topic = (int)draw(w, ORDERS, USERS),
 		    mb = draw(w, 0, 5) ? (int)draw(w, 1, 50) : 0;
 		const char *now = random_replicas(w), *then = random_replicas(w);
-		struct sim_part *pt = layout_add(w, topic, now, then, mb);
+		const char *drained = draw(w, 0, 1) ? random_drain(w, now) : NULL;
+		struct sim_part *pt = layout_add(w, topic, now, drained ? drained : then, mb);
 
 		pt->writes = draw(w, 0, 1) * MB / 100;
 	}

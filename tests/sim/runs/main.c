@@ -102,7 +102,7 @@ static bool run_seeds(int n, int first, bool is_traced)
 		13987, 4218, 5333, 9584, 13877, 13861, 16652 };
 	int n_old = is_traced ? 0 : (int)COUNT(old_bugs);
 	size_t n_requests = 0;
-	int n_failed = 0;
+	int n_failed = 0, n_early = 0;
 
 	printf("1..1\n");
 	for (int i = 0; i < n + n_old && n_failed < FAILURES_SHOWN; i++) {
@@ -118,10 +118,12 @@ static bool run_seeds(int n, int first, bool is_traced)
 			printf("# simruns seed %d: %s\n", seed, w->failure);
 		n_failed += w->failure != NULL;
 		n_requests += w->n_requests;
+		n_early += w->n_early_elections;
 		world_free(&w);
 	}
-	printf("%s 1 - the checks hold in %d simulations with random faults (%zu requests)\n",
-		n_failed ? "not ok" : "ok", n + n_old, n_requests);
+	printf("%s 1 - the checks hold in %d simulations with random faults (%zu requests, "
+	       "%d early elections)\n",
+		n_failed ? "not ok" : "ok", n + n_old, n_requests, n_early);
 	return !n_failed;
 }
 

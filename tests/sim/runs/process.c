@@ -234,6 +234,8 @@ static void open_run(struct process *pr)
 		process_kill(pr, RESUME_MS);
 		return;
 	}
+	for (size_t i = 0; pr->w->defect == FORGETS_OLD_LEADER && i < pr->run->n_parts; i++)
+		pr->run->parts[i].has_moved_leader = false;
 	pr->driver = driver_new(pr->run);
 	world_reach(pr->w, pr, AT_START);
 	if (run_unidentified(pr->run, model_cluster(pr->md)))

@@ -10,6 +10,7 @@ enum {
 	MOVING = BIT(AT_ACCEPTED) | BIT(AT_COPYING),
 	UNTIL_COPIED = BIT(AT_IN_SYNC) - 1,
 	DIR_MOVING = BIT(AT_DIR_ACCEPTED) | BIT(AT_DIR_COPYING),
+	AROUND_ELECTION = MOVING | BIT(AT_ELECTION),
 	USE_PERCENT = 80,
 	RANDOM_USE_PERCENT = 75
 };
@@ -330,6 +331,112 @@ static void reports_measured_rate(struct world *w)
 			(intmax_t)rate->copied, (intmax_t)mean, (intmax_t)rate->peak);
 }
 
+static void successors_send(struct world *w)
+{
+	int64_t sent = w->processes->traffic[1][SENT].total;
+
+	if (w->n_early_elections != 2 || sent > 20 * MB)
+		fail(w, "speed: the drained broker has sent %jd bytes", (intmax_t)sent);
+}
+
+static void old_leader_sends(struct world *w)
+{
+	if (w->parts->replaced_leader || w->processes->saved->parts->state != PART_DONE)
+		fail(w, "result: %s hasn't been copied from its old leader", w->parts->name);
+}
+
+static void names_refused_election(struct world *w)
+{
+	old_leader_sends(w);
+	if (count_notes(w->processes, "orders:0: Broker 1 goes on sending") != 1)
+		fail(w, "result: the run doesn't name the refused election once");
+}
+
+static void elects_once_resumed(struct world *w)
+{
+	if (w->n_early_elections != 2)
+		fail(w, "speed: %d leaders have moved early", w->n_early_elections);
+}
+
+static void old_leader_is_back(struct world *w)
+{
+	is_cancelled(w);
+	if (w->parts->leader != 1)
+		fail(w, "leader: broker %d leads after the cancel", w->parts->leader);
+}
+
+static void names_new_leader(struct world *w)
+{
+	is_cancelled(w);
+	if (w->parts->leader != 2 || count_notes(w->processes, "orders:0: After the cancel") != 1)
+		fail(w, "leader: the run doesn't say that broker 2 still leads");
+}
+
+static void leads_no_more(struct world *w, const struct action *ac)
+{
+	elections_are_refused(w, &(struct action){ .duration = 1000 * SECOND });
+}
+
+static void loses_old_leader(struct world *w, const struct action *ac)
+{
+	source_dies(w, &(struct action){ .pt = ac->pt, .duration = 200 * SECOND });
+}
+
+static void ends_dir_move_at_last(struct world *w, const struct action *ac)
+{
+	ac->pt->logs[3].future_dir = 0;
+}
+
+/* The move outlasts the partition's copy. */
+static void other_moves_dir(struct world *w, const struct action *ac)
+{
+	struct sim_log *log = &ac->pt->logs[3];
+
+	log->future_dir = 2;
+	log->future_bytes = MB;
+	log->is_stalled = true;
+	world_schedule(w, (struct action){ ends_dir_move_at_last, AT_IN_SYNC, .pt = ac->pt });
+}
+
+static void spares_retention(struct world *w)
+{
+	if (w->version < KAFKA_VERSION(3, 8))
+		old_leader_sends(w);
+	else if (!w->parts->replaced_leader)
+		fail(w, "speed: a move between log dirs has held a harmless election back");
+}
+
+static void must_not_elect(struct world *w)
+{
+	leader_drain(w);
+	w->processes->settings.no_elect = true;
+}
+
+/* Alone, the drained broker would need 84 s in the drain of eight, and 52 s in that of four. */
+static void beats_drained_broker(struct world *w)
+{
+	int64_t led = 0, time = w->processes->last_copy_at - w->reached_at[AT_START];
+
+	EACH_PART (w, pt)
+		led += pt->original.v[0] == 1 ? pt->bytes : 0;
+	require_use(w, 0);
+	if (time > led * SECOND / w->processes->settings.plan.throttle)
+		fail(w, "speed: the drain has taken %jd ms", (intmax_t)time);
+}
+
+static void targets_end_together(struct world *w)
+{
+	const struct run_part *parts = w->processes->saved->parts;
+
+	if (parts[0].ended_at.ms - parts[1].ended_at.ms > 30 * SECOND)
+		fail(w, "speed: the smaller copy has had too much of the rate");
+}
+
+#define HANDOVER(text, ...) \
+	{ \
+		.claim = text, .layout = leader_drain, .moments = AROUND_ELECTION, \
+		.fault = __VA_ARGS__ \
+	}
 #define DRAIN(text, ...) \
 	{ \
 		.claim = text, .layout = small_drain, .fault = __VA_ARGS__ \
@@ -532,5 +639,43 @@ const struct scenario scenarios[] = {
 		.check = shares_one_burst, .moments = ONCE },
 	{ "a partition that has just grown isn't small", small_copies, fills_waiting_in_pause,
 		.moments = ONCE, .more_rounds = 2 },
+
+	{ "the new leaders send the copies of a drain", leader_drain, .check = successors_send,
+		.moments = ONCE, .more_rounds = 2 },
+	{ "... but not with --no-elect", must_not_elect, .check = old_leader_sends,
+		.moments = ONCE },
+	{ "... nor one with a shorter log", short_successor, .check = old_leader_sends,
+		.moments = ONCE },
+	{ "... nor during a move between log dirs, before Kafka 3.8", leader_drain, other_moves_dir,
+		operator_pauses, spares_retention, .moments = ONCE, .more_rounds = 2 },
+	{ "after a refused election, the old leader sends the copy", leader_drain,
+		elections_are_refused, .check = names_refused_election, .moments = ONCE },
+	HANDOVER("a drain finishes after the new leader dies", successor_dies),
+	HANDOVER("a lost election is sent again", request_is_lost, .check = elects_once_resumed),
+	HANDOVER("an election's lost answer changes no leader twice", answer_is_lost),
+	HANDOVER("a late election stays within the throttle", controller_hangs),
+	HANDOVER("a kill around the election loses no step", process_restarts,
+		.check = elects_once_resumed),
+	HANDOVER("... also if the election is lost", request_is_lost, process_is_killed),
+	HANDOVER("a cancel elects the old leader", operator_cancels_all,
+		.check = old_leader_is_back),
+	HANDOVER("... also after a kill", operator_cancels_all, process_is_killed,
+		old_leader_is_back),
+	HANDOVER("... also if the election is late", request_is_late, operator_cancels_all,
+		old_leader_is_back),
+	{ "... also another tool's cancel", leader_drain, other_cancels_move,
+		.check = old_leader_is_back, .moments = MOVING },
+	{ "a refused election doesn't fail a cancel", leader_drain, leads_no_more,
+		operator_cancels_all, names_new_leader, .moments = BIT(AT_COPYING) },
+	{ "a cancel doesn't elect a leader that is down", leader_drain, loses_old_leader,
+		operator_cancels_all, names_new_leader, .moments = BIT(AT_COPYING) },
+	{ "with Kafka's bursts, eight brokers drain faster than one can send", drain_of_eight,
+		.check = beats_drained_broker, .moments = ONCE, .mean_use_percent = 50 },
+	{ "... and so do four", drain_of_four, .check = beats_drained_broker, .moments = ONCE },
+	{ "the targets of a leader share its rate by their backlogs", unequal_targets,
+		.check = targets_end_together, .moments = ONCE },
+	FINDS("an early leader with a shorter log", short_successor, HIDES_SHORT_LOG, "records"),
+	FINDS("a forgotten old leader", leader_drain, FORGETS_OLD_LEADER, "leader",
+		.fault = operator_cancels_all, .next_fault = process_restarts),
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -34,6 +34,7 @@ struct sim_log {
 	bool is_stalled; /* the future replica never grows */
 	bool is_listed;  /* in the topic's follower list */
 	bool was_in_sync;
+	bool is_short;        /* its broker has deleted the older half of the records */
 	bool lacks_retention; /* after a cancelled move between log dirs, until a restart */
 };
 
@@ -62,8 +63,9 @@ struct sim_part {
 	struct process *owner; /* NULL: in no plan */
 	struct replicas original, target, foreign_target;
 	int target_dirs[BROKERS + 1];
-	int n_submissions;
-	int64_t unlisted_bytes; /* copied without an entry in the follower list */
+	int n_submissions, n_leader_changes;
+	int32_t replaced_leader; /* by an election during the move; 0: none */
+	int64_t unlisted_bytes;  /* copied without an entry in the follower list */
 	bool may_be_cancelled;
 	int64_t foreign_at; /* when another tool submitted foreign_target */
 };
@@ -71,6 +73,14 @@ struct sim_part {
 struct sim_dir {
 	bool is_offline;
 	int64_t other_bytes; /* files that aren't Kafka's */
+};
+
+struct sim_quota {
+	struct quota_sample {
+		int64_t bytes, first_at, last_at;
+	} samples[12];
+	size_t current;
+	int64_t fetch_at[BROKERS + 1]; /* of the fetcher of each leader */
 };
 
 struct sim_broker {
@@ -82,6 +92,7 @@ struct sim_broker {
 	bool has_marker, shows_marker; /* SETTING_BARRIER */
 	size_t n_notices;              /* that it has handled */
 	int64_t next_notice_at, slow_until;
+	struct sim_quota quota; /* with has_bursts */
 };
 
 /* A child of /config/changes. */
@@ -192,7 +203,9 @@ enum defect {
 	NEVER_COMPLETES,
 	LEAVES_RATE,
 	IGNORES_PACING,
-	RAISES_THROTTLE
+	RAISES_THROTTLE,
+	HIDES_SHORT_LOG,
+	FORGETS_OLD_LEADER
 };
 
 /* The consumer group that the first run may give way to. A time of 0 means never. */
@@ -214,11 +227,14 @@ struct world {
 	bool is_traced;
 	bool is_polled;        /* kafops has no ZooKeeper */
 	int overshoot_percent; /* of a follower's rate, as whole fetches cause it */
+	bool has_bursts;       /* listed copies grow as under Kafka's quotas, not evenly */
 	enum defect defect;
 	const char *failure; /* the first; it starts with the name of the check */
 
 	int version; /* KAFKA_VERSION */
 	int64_t volume;
+	int n_early_elections;
+	int64_t refuses_elections_until;
 	int32_t n_brokers, controller, controller_epoch;
 	int64_t election_at;
 	int64_t held_until;             /* the controller's event thread */
@@ -269,6 +285,8 @@ void fail(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2
 /* layouts.c */
 typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
+layout_fn drain_of_eight, drain_of_four, unequal_targets;
+layout_fn leader_drain, short_successor;
 layout_fn short_copies, overshooting_targets, new_leader;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
@@ -302,7 +320,12 @@ void broker_kill(struct world *w, int32_t id);
 void broker_start(struct world *w, int32_t id);
 void broker_fail_dir(struct world *w, int32_t id, int dir);
 int16_t broker_move_log(struct world *w, int32_t id, struct sim_part *pt, const char *path);
+/* Copies at most so many bytes to the broker, and returns how many. */
+int64_t broker_copy(struct world *w, struct sim_part *pt, int32_t id, int64_t most);
 void brokers_tick(struct world *w);
+
+/* quota.c. Grows the listed ones among the broker's copies for one tick. */
+void quota_fetch(struct world *w, int32_t id, struct sim_part *const *copies, int64_t n);
 
 /* configs.c */
 void configs_load(struct world *w, int32_t id);
@@ -351,6 +374,8 @@ bool process_order(struct process *pr, struct run_order order);
 /* checks.c */
 void check_sent(struct process *pr, const struct request *rq, const struct command_item *it);
 void check_submission(struct world *w, struct sim_part *pt, const struct replicas *target);
+/* Before the controller makes the first replica the leader, on request. */
+void check_election(struct world *w, struct sim_part *pt);
 void check_discarded(struct world *w, const struct sim_part *pt, int32_t id);
 void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes);
 void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t bytes);

@@ -172,6 +172,32 @@ CLAIM(many_small_partitions_take_time_by_their_number)
 	assert_int_equal(forecast().seconds_max, 624);
 }
 
+CLAIM(a_new_leader_that_is_in_sync_sends_a_large_copy)
+{
+	set("t", 0, "2,4");
+	assert_int_equal(forecast().brokers[1].bytes_out, 100 * MB);
+	assert_contains(joined(plan_finding_lines(check, 1, 80, ar)), "In up to 1 partition,");
+	facts.has_no_handover = true;
+	assert_int_equal(forecast().brokers[0].bytes_out, 100 * MB);
+	facts.has_no_handover = false;
+	facts.settings.throttle = 50 * MB;
+	assert_int_equal(forecast().brokers[0].bytes_out, 100 * MB);
+	assert_null(strstr(joined(plan_finding_lines(check, 1, 80, ar)), "In up to"));
+}
+
+CLAIM(a_given_time_needs_a_lower_throttle_if_the_new_leaders_send)
+{
+	fixture_plan_topic(fp, "u", "1,2 1,3", 100 * MB);
+	apply();
+	set("u", 0, "2,3");
+	set("u", 1, "3,4");
+	facts.settings = (struct plan_settings){ .within = 131000 };
+	assert_in_range(forecast().throttle, MB, MB + 1);
+	assert_in_range(forecast().seconds_max, 130, 131);
+	facts.has_no_handover = true;
+	assert_in_range(forecast().throttle, 2 * MB, 2 * MB + 1);
+}
+
 CLAIM(the_forecast_names_what_limits_the_run)
 {
 	set("t", 0, "1,2/d2");
@@ -441,6 +467,8 @@ UNIT_MAIN()
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),
+		WORLD_TEST(a_new_leader_that_is_in_sync_sends_a_large_copy),
+		WORLD_TEST(a_given_time_needs_a_lower_throttle_if_the_new_leaders_send),
 		WORLD_TEST(the_forecast_names_what_limits_the_run),
 		WORLD_TEST(empty_partitions_wait_for_the_controller),
 		WORLD_TEST(tiered_partitions_take_turns_for_each_leader_and_target),

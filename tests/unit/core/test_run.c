@@ -170,6 +170,29 @@ static void a_copy_that_may_end_unseen_leaves_its_share_to_the_other_leaders(voi
 	assert_int_equal(sh.brokers[6].rate, 800);
 }
 
+static void a_copy_counts_against_its_leader_and_the_next_one(void **state)
+{
+	copy(0, 5);
+	copy(1, 6);
+	copy(2, 7);
+	sh.copies[2].has_successor = true;
+	sh.copies[2].successor = 1;
+	copy(2, 8);
+	assert_int_equal(sh.brokers[5].rate, 1200);
+	assert_int_equal(sh.brokers[6].rate, 600);
+	assert_int_equal(sh.brokers[8].rate, 600);
+}
+
+static void a_larger_backlog_gets_up_to_twice_the_share(void **state)
+{
+	sh.limits[5].backlog = 1000;
+	sh.limits[6].backlog = 1;
+	copy(0, 5);
+	copy(0, 6);
+	assert_int_equal(sh.brokers[5].rate, 800);
+	assert_int_equal(sh.brokers[6].rate, 400);
+}
+
 static enum share_limit limit_for(size_t leader, size_t target, int64_t fetch)
 {
 	shares_add_copy(&sh, (struct share_copy){ leader, target, .fetch = fetch });
@@ -848,6 +871,8 @@ UNIT_MAIN()
 		TEST(only_targets_of_one_leader_share_its_rate),
 		TEST(many_leaders_allow_the_whole_rate_unless_it_is_final),
 		TEST(a_copy_that_may_end_unseen_leaves_its_share_to_the_other_leaders),
+		TEST(a_copy_counts_against_its_leader_and_the_next_one),
+		TEST(a_larger_backlog_gets_up_to_twice_the_share),
 		TEST(a_rate_allows_the_fetches_of_two_seconds_but_always_one_copy),
 		TEST(writes_use_at_most_a_quarter_of_a_rate),
 		TEST(a_run_has_what_changes_and_undoes_what_moved),

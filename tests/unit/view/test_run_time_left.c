@@ -48,6 +48,8 @@ static void a_leader_needs_longer_for_two_targets_than_for_one(void **state)
 
 	assert_int_equal(for_one / 1000, 2000 * MB / run->settings.plan.throttle);
 	run->parts[1].original.replicas = without_broker_2;
+	assert_true(time_left_of(run) < for_one * 55 / 100); /* broker 4 leads early */
+	run->settings.no_elect = true;
 	assert_in_range(time_left_of(run), for_one * 105 / 100, for_one * 115 / 100);
 }
 

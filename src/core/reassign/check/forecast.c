@@ -5,6 +5,8 @@
  */
 #include "core/reassign/forecast.h"
 
+#include <string.h>
+
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/configs/retention.h"
@@ -57,6 +59,7 @@ struct work {
 	struct copy_traffic *traffic;
 	struct throttle_list leaders, followers; /* of the topic being added */
 	int64_t n_partitions;                    /* that get a new replica, with their weights */
+	int64_t small_under;  /* the throttle that decides which leaders move early */
 	uint32_t *n_tiered;   /* copies, by leader and then by target; NULL: none */
 	uint32_t most_tiered; /* the highest of those counts */
 };
@@ -134,11 +137,10 @@ static void add_loads(struct forecast_broker *out, const struct plan_check *ck,
 		add_dirs(out, ck, br, ar);
 }
 
-static void add_broker(struct work *wk, size_t at, struct arena *ar)
+static void add_broker(struct work *wk, size_t at)
 {
 	const struct broker *br = wk->cl->brokers[at];
 
-	add_loads(&wk->fc.brokers[at], wk->ck, br, ar);
 	wk->traffic[at].measured = broker_copy_speed(br);
 	for (int lane = 0; lane < LANES; lane++)
 		wk->traffic[at].lanes[lane].set_rate =
@@ -155,12 +157,19 @@ static void add_copy(struct lane *lane, const struct log_step *step, double writ
 	lane->busiest = larger(lane->busiest, writes * nth);
 }
 
+static int32_t sender_of(
+	const struct work *wk, const struct partition *pt, const struct check_row *row)
+{
+	return row_hands_over(wk->ck, row, wk->small_under) ? row->leader_then : pt->leader;
+}
+
 static void add_copies(
 	struct work *wk, const struct partition *pt, const struct check_row *row, double writes)
 {
-	struct lane *from = traffic_of(wk, pt->leader)->lanes;
+	int32_t sender = sender_of(wk, pt, row);
+	struct lane *from = traffic_of(wk, sender)->lanes;
 	bool is_out_listed = from[LANE_LISTED_OUT].set_rate >= 0 &&
-		throttle_list_has(&wk->leaders, pt->id, pt->leader);
+		throttle_list_has(&wk->leaders, pt->id, sender);
 	bool waits_for_polls = wk->followers.is_all && behaviour_of(wk->cl)->is_polled;
 	int nth = 0;
 
@@ -270,6 +279,20 @@ static void add_topic(struct work *wk, const struct topic *tp)
 	}
 	throttle_list_fini(&wk->leaders);
 	throttle_list_fini(&wk->followers);
+}
+
+static void count_traffic(struct work *wk, int64_t small_under)
+{
+	const struct cluster *cl = wk->cl;
+
+	memset(wk->traffic, 0, (cl->n_brokers + 1) * sizeof(*wk->traffic));
+	mem_free(&wk->n_tiered);
+	wk->n_partitions = 0;
+	wk->small_under = small_under;
+	for (size_t at = 0; at < cl->n_brokers; at++)
+		add_broker(wk, at);
+	for (size_t i = 0; i < cl->n_topics; i++)
+		add_topic(wk, cl->topics[i]);
 }
 
 /* The plan's own rate for a lane, or 0. It replaces the broker's rate for followers or log dirs. */
@@ -513,6 +536,26 @@ static void choose_throttle(struct work *wk)
 		fc->throttle = settings->throttle;
 }
 
+/*
+ * For --within, the throttle and the senders depend on each other. Without any early leader, the
+ * throttle is at its highest. A partition that is large under it is large under a lower one too.
+ */
+static void count_and_choose(struct work *wk)
+{
+	const struct plan_settings *settings = &wk->ck->fa->settings;
+
+	if (settings->within <= 0 || settings->throttle > 0 || !wk->ck->by_mark[MARK_HANDS_OVER]) {
+		count_traffic(wk, settings->throttle);
+		choose_throttle(wk);
+		return;
+	}
+	count_traffic(wk, RATE_MAX);
+	for (int i = 0; i < 2; i++) {
+		choose_throttle(wk);
+		count_traffic(wk, wk->fc.throttle);
+	}
+}
+
 static void set_times(struct forecast *fc, const struct timing *tm)
 {
 	double least = larger(tm->copies.min, tm->dir_moves.min);
@@ -614,9 +657,8 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	wk.fc.changes_dirs = ck->by_mark[MARK_CHANGES_DIR] > 0;
 	wk.fc.n_left_out = ck->by_mark[MARK_INVALID];
 	for (size_t at = 0; at < cl->n_brokers; at++)
-		add_broker(&wk, at, ar);
-	for (size_t i = 0; i < cl->n_topics; i++)
-		add_topic(&wk, cl->topics[i]);
+		add_loads(&wk.fc.brokers[at], ck, cl->brokers[at], ar);
+	count_and_choose(&wk);
 	for (size_t at = 0; at < cl->n_brokers; at++) {
 		struct forecast_broker *out = &wk.fc.brokers[at];
 
@@ -627,7 +669,6 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 		if (ck->by_mark[MARK_UNREAD])
 			out->bytes_out = -1;
 	}
-	choose_throttle(&wk);
 	wk.fc.timetable = ck->fa->settings.timetable;
 	wk.fc.measured = ck->measured;
 	timing = wk.fc.timetable ? timing_by_timetable(&wk) : timing_at(&wk, wk.fc.throttle);

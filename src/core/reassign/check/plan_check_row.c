@@ -7,6 +7,8 @@
 #include "core/cluster/health.h"
 #include "core/configs/retention.h"
 #include "core/rates/rates.h"
+#include "core/removal/succession.h"
+#include "core/run/small.h"
 #include "plan_check_impl.h"
 
 /* Lists up to this length are examined even if the cluster has fewer brokers. */
@@ -199,6 +201,33 @@ static void add_traffic(struct check_row *row, const struct entry_diff *df)
 	row->actual_then = diff_keeps_leader(df) ? df->pt->leader : row->leader_then;
 }
 
+/* Offsets that the check hasn't read rarely forbid the election. */
+static bool can_hand_over(const struct entry_diff *df)
+{
+	int32_t first = df->entry->replicas[0];
+
+	if (df->n_added == 0 || diff_adds(df, 0) || first == df->pt->leader)
+		return false;
+	if (first == df->present[0] &&
+		!plan_entry_demotes(df->entry, df->pt, &df->ck->plan->goal.demoted))
+		return false;
+	struct newcomer nc = newcomer_of(df->ck->defaults, df->tp, df->pt, first);
+
+	return succession_of(&nc) != SUCCESSION_UNSAFE;
+}
+
+bool row_hands_over(const struct plan_check *ck, const struct check_row *row, int64_t throttle)
+{
+	int64_t bytes = 0;
+
+	if (!(row->marks & 1 << MARK_HANDS_OVER) || ck->fa->has_no_handover)
+		return false;
+	for (size_t i = 0; i < row->n_steps; i++)
+		if (row->steps[i].type == STEP_ADD)
+			bytes = disk_bytes_plus(bytes, row->steps[i].bytes);
+	return !copies_are_small(bytes, throttle);
+}
+
 struct check_row *row_new(struct plan_check *ck, size_t at)
 {
 	struct report rp = { 0 };
@@ -238,6 +267,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->marks |= is_close_to_outage(&df) << MARK_MAY_STOP;
 	row->marks |= (df.n_added > 0 && topic_has_remote_data(df.cl, df.tp)) << MARK_TIERED;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
+	row->marks |= can_hand_over(&df) << MARK_HANDS_OVER;
 	row_add_defaults(row, &df);
 	add_steps(ck, row, &df);
 	return row;

@@ -409,6 +409,20 @@ static void announce_cancel(struct report *rp, const struct plan_check *ck)
 			partitions_text(rp, ck->by_mark[MARK_MAY_STOP]));
 }
 
+/* "Up to", because the throttle and the ISR at that moment decide. */
+static void announce_handovers(struct report *rp, const struct plan_check *ck)
+{
+	const struct plan_settings *settings = &ck->fa->settings;
+	size_t n = 0;
+
+	for (size_t at = 0; ck->by_mark[MARK_HANDS_OVER] && at < ck->n_rows; at++)
+		n += row_hands_over(ck, ck->rows[at], settings->throttle);
+	if (n > 0)
+		REPORT(rp, KIND_EARLY_LEADERS, BROKER_NONE, NULL,
+			"In up to %s, kafops moves the leader as the copy begins.",
+			partitions_text(rp, n));
+}
+
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
 {
 	check_sizes_apply(rp, ck->fa);
@@ -430,6 +444,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_traffic_rules(rp, ck);
 	check_within(rp, ck);
 	announce_cancel(rp, ck);
+	announce_handovers(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
 		check_owners(rp, ck);

@@ -7,7 +7,6 @@
 #include "schedule.h"
 
 enum {
-	UNTHROTTLED_SMALL_BYTES = 1 << 20, /* one fetch */
 	/* A review looks up each partition, so a larger run has fewer reviews. */
 	REVIEWED_PARTITIONS = 200,
 	REVIEW_MS = 100,
@@ -67,7 +66,7 @@ struct lane_uses lanes_of(
 	int64_t sent = 0;
 	size_t n = 0;
 
-	array_reserve(dr->lanes, dr->cap_lanes, (size_t)part->target.n_replicas + 1);
+	array_reserve(dr->lanes, dr->cap_lanes, (size_t)part->target.n_replicas + 2);
 	for (size_t i = 0; i < part->target.n_replicas; i++) {
 		int32_t id = part->target.replicas[i];
 
@@ -81,6 +80,19 @@ struct lane_uses lanes_of(
 		dr->lanes[n++] =
 			(struct lane_use){ .lane = &drive_broker(dr, leader)->out, .bytes = sent };
 	return (struct lane_uses){ .v = dr->lanes, .n = n };
+}
+
+struct lane_uses lanes_of_task(struct driver *dr, const struct task *task, int64_t bytes)
+{
+	int32_t leader = task->pt ? task->pt->leader : BROKER_NONE;
+	struct lane_uses lanes = lanes_of(dr, task->part, leader, bytes);
+
+	if (task->handover.is_expected && !task->budgeted_under) {
+		struct broker_memo *successor = drive_broker(dr, task->part->target.replicas[0]);
+
+		dr->lanes[lanes.n++] = (struct lane_use){ .lane = &successor->out };
+	}
+	return lanes;
 }
 
 int64_t lanes_most_bytes(const struct lane_uses *lanes)
@@ -123,6 +135,13 @@ static bool has_live_copy(const struct driver *dr, const struct task *task)
 	return false;
 }
 
+int32_t backlog_sender(const struct driver *dr, const struct task *task)
+{
+	if (task->part->state == PART_WAITING)
+		return run_likely_sender(dr->run, task->part, task->pt->leader);
+	return task->handover.is_expected ? task->part->target.replicas[0] : task->pt->leader;
+}
+
 static void add_large_work(struct driver *dr, const struct task *task)
 {
 	const struct run_part *part = task->part;
@@ -130,8 +149,9 @@ static void add_large_work(struct driver *dr, const struct task *task)
 	int64_t n_copies = larger((int64_t)part_count_copies(part), 1);
 
 	/* A copy of unknown size, or one that is nearly done, still needs a rate. */
-	struct lane_uses lanes = lanes_of(
-		dr, part, task->pt->leader, larger((part->bytes - part->copied) / n_copies, 1));
+	int64_t bytes = larger((part->bytes - part->copied) / n_copies, 1);
+	int32_t sender = backlog_sender(dr, task);
+	struct lane_uses lanes = lanes_of(dr, part, sender, bytes);
 
 	for (size_t i = 0; i < lanes.n; i++) {
 		struct lane_work *work = &lanes.v[i].lane->work;
@@ -139,6 +159,8 @@ static void add_large_work(struct driver *dr, const struct task *task)
 		work->large_bytes = disk_bytes_plus(work->large_bytes, lanes.v[i].bytes);
 		work->most_writes = larger(work->most_writes, writes);
 	}
+	if (sender != task->pt->leader && task->pt->leader >= 0)
+		drive_broker(dr, task->pt->leader)->out.work.has_handover = true;
 }
 
 static void add_small(struct driver *dr, const struct task *task, int64_t price)

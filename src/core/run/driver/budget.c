@@ -191,10 +191,12 @@ static int wanted_portion(const struct driver *dr, const struct lane_work *work)
 {
 	if (work->small_bytes == 0)
 		return 0;
-	if (work->large_bytes == 0)
+	if (work->large_bytes == 0 && !work->has_handover)
 		return TENTHS;
 	if (dr->run->settings.plan.parallel)
 		return 0;
+	if (work->large_bytes == 0)
+		return TENTHS - 1;
 	double small = (double)work->small_bytes;
 	int portion = portion_of(small / (small + (double)work->large_bytes));
 	int least = portion_of(seconds_of(dr, work->largest_small) / QUOTA_WINDOW_SECONDS);
@@ -301,8 +303,7 @@ static void count_task(struct driver *dr, const struct task *task)
 {
 	if (task->part->has_arrived)
 		return;
-	struct lane_uses lanes =
-		lanes_of(dr, task->part, task->pt ? task->pt->leader : BROKER_NONE, task->price);
+	struct lane_uses lanes = lanes_of_task(dr, task, task->price);
 
 	for (size_t i = 0; i < lanes.n; i++) {
 		struct budget *budget = &lanes.v[i].lane->budget;

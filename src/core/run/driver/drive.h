@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/change/move_commands.h"
 #include "core/cluster/unlisted.h"
+#include "core/configs/defaults.h"
 #include "core/pattern/pattern.h"
 #include "core/run/part.h"
 #include "core/run/shares.h"
@@ -50,7 +51,25 @@ struct dir_task {
 	mono_ms odd_report; /* the first that lacked the move */
 };
 
-enum task_need { NEED_NOTHING, NEED_START, NEED_CANCEL, NEED_ORDER, NEED_ELECTION };
+enum task_need {
+	NEED_NOTHING,
+	NEED_START,
+	NEED_CANCEL,
+	NEED_ORDER,
+	NEED_EARLY_ELECTION,
+	NEED_ELECTION
+};
+
+/* The election of the target's first replica while the partition moves. */
+struct handover {
+	bool is_safe;     /* in this step */
+	bool is_expected; /* so the copies count against both the leader and that replica */
+	bool is_sent;     /* and may have an effect */
+	bool is_over;     /* that replica has led, or Kafka has refused */
+	bool needs_offsets;
+	mono_ms unexpected_at; /* the last step in which the rates didn't allow for it */
+	mono_ms undo_since;    /* the cancel has restored the original list */
+};
 
 /* A partition from when it is scheduled until it has ended. */
 struct task {
@@ -72,6 +91,7 @@ struct task {
 	bool is_outage_noted;
 	mono_ms outage_since;  /* the facts show that the move stops clients */
 	bool has_tried_cancel; /* to end that outage */
+	struct handover handover;
 	struct dir_task dirs[];
 };
 
@@ -107,6 +127,7 @@ struct gauge {
 struct lane_work {
 	int64_t large_bytes, small_bytes, largest_small;
 	int64_t most_writes; /* per second, to one large partition */
+	bool has_handover;   /* a large copy passes it until the next leader is elected */
 };
 
 /* Limits the copies of a lane that no follower list names. See budget.c. */
@@ -155,6 +176,7 @@ struct broker_memo {
 	int32_t id;
 	struct broker_lane in, out;
 	struct outflow outflow;
+	int64_t share;              /* the follower rate that the last step chose; 0: none */
 	bool shares_rate;           /* another run or tool also uses its follower rate */
 	bool was_up, was_reachable; /* since the gates were set */
 	bool is_noted_down;
@@ -246,9 +268,10 @@ struct driver {
 
 	struct broker_memo **brokers; /* sorted by id */
 	size_t n_brokers;
-	struct map *settings;     /* setting_memo */
-	struct pattern *accepted; /* settings.plan.accept; may be NULL */
-	struct map *unhealthy;    /* by topic, when the gates were set */
+	struct map *settings;             /* setting_memo */
+	struct pattern *accepted;         /* settings.plan.accept; may be NULL */
+	struct map *unhealthy;            /* by topic, when the gates were set */
+	struct broker_defaults *defaults; /* of this step; NULL: not needed so far */
 	struct lag_limit lag_limit;
 	struct pacing pacing;
 	bool is_leaving;
@@ -367,6 +390,20 @@ bool follow_look_up(struct driver *dr, struct task *task);
 /* Brokers don't list the topic, but they have the partition. */
 bool follow_is_unlisted(const struct driver *dr, const struct run_part *part);
 void follow_task(struct driver *dr, struct task *task);
+/* Sets what the task needs. Returns the error if Kafka has refused this request for good. */
+const char *follow_require(struct task *task, enum task_need need);
+bool follow_wants_election(const struct driver *dr, const struct task *task);
+
+/* handover.c. Sets task->handover, also for a partition that may start. */
+void handover_review(struct driver *dr, struct task *task);
+/* While the partition moves. */
+void handover_follow(struct driver *dr, struct task *task);
+/* Call it before the run is saved for the request. */
+void handover_note_request(struct task *task);
+void handover_note_answer(struct task *task, bool may_have_effect);
+/* After a cancel has restored the list. True: nothing remains to be done. */
+bool handover_undo(struct driver *dr, struct task *task);
+void handover_add_needs(const struct driver *dr, struct need_list *needs);
 
 /* dirs.c: the same for its log dirs. True: nothing remains to be done. */
 bool dirs_place(struct driver *dr, struct task *task);

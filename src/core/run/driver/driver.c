@@ -51,6 +51,7 @@ void driver_free(struct driver **pp)
 	mem_free(&dr->copies);
 	map_free(&dr->settings, setting_memo_free);
 	pattern_free(&dr->accepted);
+	defaults_free(&dr->defaults);
 	lag_limit_fini(&dr->lag_limit);
 	map_free(&dr->unhealthy, map_free_block);
 	strbuf_fini(&dr->noted);
@@ -418,6 +419,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	dr->status.blocker = NULL;
 	dr->status.is_settled = dr->run->ended_at.ms != 0;
 	arena_clear(dr->scratch);
+	defaults_free(&dr->defaults);
 	if (dr->run->ended_at.ms)
 		return NULL;
 	watch_cluster(dr);

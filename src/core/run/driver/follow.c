@@ -3,8 +3,7 @@
 #include "core/configs/owners.h"
 #include "drive.h"
 
-/* Returns the error if Kafka has refused this request for good. */
-static const char *require(struct task *task, enum task_need need)
+const char *follow_require(struct task *task, enum task_need need)
 {
 	if (task->last_need != need)
 		task->attempt = (struct retry){ 0 };
@@ -30,7 +29,7 @@ static void follow_waiting(struct driver *dr, struct task *task)
 		drive_end(dr, task->part, PART_CANCELLED, NULL);
 	else if (dr->run->mode != RUN_ACTIVE || gates_of_task(dr, task))
 		task->is_put_back = true;
-	else if (dirs_place(dr, task) && require(task, NEED_START))
+	else if (dirs_place(dr, task) && follow_require(task, NEED_START))
 		drive_end(dr, task->part,
 			task->attempt.has_server_error ? PART_FAILED : PART_REFUSED,
 			task->attempt.error);
@@ -85,12 +84,13 @@ static void follow_moving(struct driver *dr, struct task *task)
 		handle_outage(dr, task);
 	else
 		task->outage_since.ms = 0;
-	if (!part->is_cancelling || !require(task, NEED_CANCEL))
+	handover_follow(dr, task);
+	if (!part->is_cancelling || !follow_require(task, NEED_CANCEL))
 		return;
 	const char *why =
 		arena_printf(dr->run->ar, "The move wasn't cancelled: %s", task->attempt.error);
 
-	require(task, NEED_NOTHING);
+	follow_require(task, NEED_NOTHING);
 	part->is_cancelling = false;
 	part->error = why;
 	if (dr->run->only_cancels)
@@ -149,13 +149,13 @@ static void follow_cancelled(struct driver *dr, struct task *task)
 		drive_cancelled_elsewhere(dr, part);
 	drive_set_state(dr, part, PART_COPYING);
 	if (!part_is_at(task->pt, &part->original)) {
-		if (require(task, NEED_ORDER))
+		if (follow_require(task, NEED_ORDER))
 			drive_end(dr, part, PART_FAILED,
 				drive_text(dr,
 					"The move is cancelled, but the order of the replicas "
 					"isn't restored: %s",
 					task->attempt.error));
-	} else if (!dr->run->only_cancels || dirs_cancel(dr, task)) {
+	} else if (dr->run->only_cancels ? dirs_cancel(dr, task) : handover_undo(dr, task)) {
 		note_leftovers(dr, part);
 		drive_end(dr, part, PART_CANCELLED, NULL);
 	}
@@ -183,7 +183,7 @@ static void follow_unseen(struct driver *dr, struct task *task)
 	}
 }
 
-static bool wants_election(const struct driver *dr, const struct task *task)
+bool follow_wants_election(const struct driver *dr, const struct task *task)
 {
 	int32_t first = task->part->target.replicas[0];
 
@@ -200,7 +200,7 @@ static bool verify_isr(struct driver *dr, struct task *task)
 	for (size_t i = 0; i < part->target.n_replicas; i++) {
 		int32_t id = part->target.replicas[i];
 
-		if (!part_adds(part, id) && (i > 0 || !wants_election(dr, task)))
+		if (!part_adds(part, id) && (i > 0 || !follow_wants_election(dr, task)))
 			continue;
 		if (ids_has(task->pt->isr, task->pt->n_isr, id) &&
 			cluster_broker_alive(dr->cl, id) == KNOW_PRESENT)
@@ -277,14 +277,14 @@ static void follow_arrived(struct driver *dr, struct task *task)
 		task->awaited_at = dr->now;
 	if (!verify_isr(dr, task))
 		return;
-	if (!wants_election(dr, task)) {
+	if (!follow_wants_election(dr, task)) {
 		drive_end(dr, part, PART_DONE, NULL);
 		return;
 	}
 	if (awaits_new_leader(dr, task))
 		return;
 	task->awaited_at.ms = 0;
-	if (require(task, NEED_ELECTION))
+	if (follow_require(task, NEED_ELECTION))
 		drive_end(dr, part, PART_FAILED,
 			drive_text(dr,
 				"The replicas are as planned, but the election of the leader "
@@ -419,6 +419,7 @@ void follow_task(struct driver *dr, struct task *task)
 	mono_ms odd_since = task->odd_since;
 
 	task->odd_since.ms = 0;
+	handover_review(dr, task);
 	if (part_is_at(pt, &part->target))
 		follow_arrived(dr, task);
 	else if (!part->has_arrived && part_heads_for(pt, &part->target))

@@ -92,7 +92,8 @@ static void add_uses(struct load *load, struct disk_uses *uses, const struct tas
 	if (!dir && !is_new)
 		return;
 	struct replica_logs to = part_logs(cl, target, target->replicas[i]);
-	struct replica_logs from = is_new ? part_logs(cl, target, task->pt->leader) : to;
+	struct replica_logs from =
+		is_new ? part_logs(cl, target, backlog_sender(load->dr, task)) : to;
 	const struct disk_replica *copy = is_new ? to.current : to.future;
 
 	if (from.br)

@@ -14,6 +14,8 @@
 #include "core/run/unmet.h"
 #include "core/throttles/rate_mark.h"
 
+enum { LEAST_RISE_PERCENT = 10 };
+
 static struct run_rate *find_rate(const struct run *run, int32_t id, enum throttle_setting setting)
 {
 	for (size_t i = 0; i < run->n_rates; i++)
@@ -603,6 +605,21 @@ static void reconcile_setting(struct driver *dr, struct command *cm, enum thrott
 	}
 }
 
+/* Each rate takes a request of its own, which delays the next starts. */
+static void skip_small_rises(struct driver *dr, struct rate_shares *sh)
+{
+	for (size_t i = 0; i < dr->cl->n_brokers; i++) {
+		struct broker_memo *memo = drive_broker(dr, dr->cl->brokers[i]->id);
+		int64_t *rate = &sh->brokers[i].rate;
+		bool is_small_rise = memo->share < *rate && *rate < sh->limits[i].in &&
+			*rate - memo->share < memo->share / 100 * LEAST_RISE_PERCENT;
+
+		if (is_small_rise)
+			*rate = memo->share;
+		memo->share = *rate;
+	}
+}
+
 void rates_reconcile(struct driver *dr, struct command *cm)
 {
 	struct rate_shares sh, sent;
@@ -618,6 +635,7 @@ void rates_reconcile(struct driver *dr, struct command *cm)
 		if (sent.brokers[i].rate && sent.brokers[i].rate < sh.brokers[i].rate)
 			sh.brokers[i].rate = sent.brokers[i].rate;
 	shares_fini(&sent);
+	skip_small_rises(dr, &sh);
 	reconcile_setting(dr, cm, THROTTLE_FOLLOWER_RATE, dr->run->mode == RUN_PAUSED ? NULL : &sh);
 	reconcile_setting(dr, cm, THROTTLE_DIR_RATE, NULL);
 	shares_fini(&sh);

@@ -11,6 +11,8 @@ static void take_partition(struct driver *dr, struct task *task, const struct co
 
 	if (task->attempt.is_in_doubt)
 		dr->unanswered_at = dr->now;
+	if (task->need == NEED_EARLY_ELECTION)
+		handover_note_answer(task, was_sent);
 	if (task->need != NEED_START || part->state != PART_SUBMITTED)
 		return;
 	task->answered_at = dr->started_at = dr->now;
@@ -178,12 +180,19 @@ static struct command *unless_empty(struct driver *dr, struct command *cm, const
 	return cm;
 }
 
+static bool is_election(enum task_need need)
+{
+	return need == NEED_EARLY_ELECTION || need == NEED_ELECTION;
+}
+
 static void add_partition(struct driver *dr, struct command *cm, struct task *task)
 {
 	struct run_part *part = task->part;
 	const struct plan_entry *to = task->need == NEED_ORDER ? &part->original : &part->target;
 
-	if (task->need == NEED_ELECTION)
+	if (task->need == NEED_EARLY_ELECTION)
+		handover_note_request(task);
+	if (is_election(task->need))
 		command_add_election(cm, dr->cl, to->topic, to->partition);
 	else
 		command_add_reassignment(cm, dr->cl, to->topic, to->partition, to->replicas,
@@ -232,8 +241,8 @@ static struct command *for_partitions(struct driver *dr, enum task_need need, co
 			(need == NEED_START && !may_start(dr, task)))
 			continue;
 		if (!cm)
-			cm = command_new(need == NEED_ELECTION ? &command_elect_leaders
-							       : &command_reassign_partitions);
+			cm = command_new(is_election(need) ? &command_elect_leaders
+							   : &command_reassign_partitions);
 		add_partition(dr, cm, task);
 	}
 	return unless_empty(dr, cm, deed);
@@ -301,6 +310,7 @@ struct command *requests_next(struct driver *dr)
 		return unless_empty(dr, throttles, NULL);
 	if ((cm = for_partitions(dr, NEED_CANCEL, "the cancel of")) ||
 		(cm = for_partitions(dr, NEED_ORDER, "the original order of")) ||
+		(cm = for_partitions(dr, NEED_EARLY_ELECTION, "the early election of")) ||
 		(cm = for_dirs(dr)) ||
 		(cm = for_partitions(dr, NEED_START, "the reassignment of"))) {
 		command_free(&throttles);

@@ -84,6 +84,10 @@ static void add_shares(const struct driver *dr, struct rate_shares *sh, const st
 
 	if (task->pt && task->pt->leader >= 0)
 		copy.leader = cluster_broker_place(cl, task->pt->leader);
+	copy.has_successor = task->handover.is_expected &&
+		cluster_broker_alive(cl, task->part->target.replicas[0]) == KNOW_PRESENT;
+	if (copy.has_successor)
+		copy.successor = cluster_broker_place(cl, task->part->target.replicas[0]);
 	if (task->pt)
 		copy.writes = writes_of(dr, task);
 	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
@@ -114,6 +118,7 @@ void schedule_shares(struct driver *dr, struct rate_shares *sh, bool with_waitin
 
 		sh->limits[i].in = larger(budget_rest(dr, &memo->in), least);
 		sh->limits[i].out = larger(budget_rest(dr, &memo->out), least);
+		sh->limits[i].backlog = memo->in.work.large_bytes;
 	}
 	for (size_t i = 0; i < dr->n_tasks; i++) {
 		const struct task *task = dr->tasks[i];
@@ -223,7 +228,7 @@ static struct task *start(struct part_choice *ch, const struct candidate *ca)
 
 static const char *why_no_rate(struct driver *dr, const struct task *task)
 {
-	struct lane_uses lanes = lanes_of(dr, task->part, task->pt->leader, 0);
+	struct lane_uses lanes = lanes_of_task(dr, task, 0);
 
 	for (size_t i = 0; run_throttle_now(dr->run) && i < lanes.n; i++)
 		if (budget_rest(dr, lanes.v[i].lane) == 0)
@@ -268,7 +273,8 @@ static size_t gather_large(struct part_choice *ch, struct candidate *found, size
 		if (!drive_is_queued(dr, part) || awaits_fetcher(ch, part) ||
 			!make_candidate(ch, part, ca))
 			continue;
-		struct lane_uses lanes = lanes_of(dr, part, ca->task->pt->leader, 0);
+		handover_review(dr, ca->task);
+		struct lane_uses lanes = lanes_of(dr, part, backlog_sender(dr, ca->task), 0);
 
 		ca->lane_bytes = lanes_most_bytes(&lanes);
 		ca->rank = n++;

@@ -26,8 +26,12 @@ struct lane_uses {
 /* backlog.c. `bytes` are those of one copy. The result is valid until the next call. */
 struct lane_uses lanes_of(
 	struct driver *dr, const struct run_part *part, int32_t leader, int64_t bytes);
+/* The same with the present leader. A listed copy may soon pass the next leader's lane too. */
+struct lane_uses lanes_of_task(struct driver *dr, const struct task *task, int64_t bytes);
 /* The bytes that remain in the fullest lane. That lane decides when the run ends. */
 int64_t lanes_most_bytes(const struct lane_uses *lanes);
+/* The broker that will send most of a large partition. */
+int32_t backlog_sender(const struct driver *dr, const struct task *task);
 /* `price` is that of budget_price. */
 bool backlog_is_small(const struct driver *dr, const struct task *task, int64_t price);
 

@@ -35,6 +35,7 @@ static const struct run_field part_fields[] = {
 	{ "cancelling", FIELD_BOOL, MAY(run_part, is_cancelling) },
 	{ "accepted", FIELD_BOOL, MAY(run_part, is_accepted) },
 	{ "arrived", FIELD_BOOL, MAY(run_part, has_arrived) },
+	{ "moved_leader", FIELD_BOOL, MAY(run_part, has_moved_leader) },
 	{ "reuses_old_copy", FIELD_BOOL, MAY(run_part, reuses_old_copy) },
 	{ "leader_epoch", FIELD_I32, MAY(run_part, epoch), .min = INT32_MIN },
 	{ "error", FIELD_TEXT, MAY(run_part, error) },

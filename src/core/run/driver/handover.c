@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Elects a partition's new leader as its copy begins, and the old leader after a cancel.
+ *
+ * A copy comes from the leader, so a drained broker would send all partitions that it leads. While
+ * a partition moves, its list begins with the target, and a preferred election picks that replica.
+ * The election is only an optimization: in doubt it is left to the end of the move.
+ */
+#include "core/removal/succession.h"
+#include "core/run/run_counts.h"
+#include "core/run/small.h"
+#include "drive.h"
+
+enum { OFFSETS_MS = 30000 }; /* the wait for the offsets of a replica that is smaller */
+
+static enum succession judge(struct driver *dr, struct task *task, int32_t broker, mono_ms since)
+{
+	if (!dr->defaults)
+		dr->defaults = defaults_new(dr->cl);
+	struct newcomer nc = newcomer_of(dr->defaults, task->tp, task->pt, broker);
+	enum succession verdict = succession_of(&nc);
+
+	if (verdict != SUCCESSION_UNCHECKED)
+		return verdict;
+	if (since.ms && drive_is_past(dr, since, OFFSETS_MS))
+		return SUCCESSION_UNSAFE;
+	task->handover.needs_offsets = true;
+	return verdict;
+}
+
+/* A small copy ends before a new leader could help. */
+static bool is_small(const struct driver *dr, const struct task *task)
+{
+	const struct run_part *part = task->part;
+	int64_t size = plan_partition_bytes(dr->cl, task->tp, task->pt);
+	int64_t bytes = 0;
+
+	for (size_t i = 0; i < part->target.n_replicas; i++)
+		if (task_copies_to(task, part->target.replicas[i]))
+			bytes = disk_bytes_plus(bytes, size);
+	return task->budgeted_under || copies_are_small(bytes, run_throttle_now(dr->run));
+}
+
+static bool is_wanted(const struct driver *dr, const struct task *task)
+{
+	const struct run_part *part = task->part;
+
+	if (dr->run->settings.no_wait || part->is_cancelling || part->has_arrived)
+		return false;
+	return follow_wants_election(dr, task) && !part_adds(part, part->target.replicas[0]) &&
+		!is_small(dr, task);
+}
+
+void handover_review(struct driver *dr, struct task *task)
+{
+	struct handover *ho = &task->handover;
+	int32_t first = task->part->target.replicas[0];
+	enum succession verdict = SUCCESSION_UNSAFE;
+	bool had_need = ho->needs_offsets;
+
+	ho->needs_offsets = false;
+	/* If the leader changes again, the next election waits for the end of the move. */
+	if (task->pt->leader == first)
+		ho->is_over = true;
+	if (!ho->is_over && is_wanted(dr, task))
+		verdict = judge(dr, task, first, task->added_at);
+	/* The next round would forget the offsets, and the partition may not have started yet. */
+	if (verdict == SUCCESSION_SAFE && had_need)
+		ho->needs_offsets = true;
+	ho->is_safe = verdict == SUCCESSION_SAFE;
+	ho->is_expected = !ho->is_over && (verdict != SUCCESSION_UNSAFE || ho->is_sent);
+	if (!ho->is_expected)
+		ho->unexpected_at = dr->now;
+}
+
+/* A start waits for its rates. A resumed run, or a replica that is safe only now, waits here. */
+static bool rates_allow(const struct driver *dr, const struct task *task)
+{
+	mono_ms since = mono_latest(task->handover.unexpected_at, dr->began_at);
+
+	return since.ms < task->added_at.ms || since.ms < dr->rates_in_force_at.ms;
+}
+
+void handover_follow(struct driver *dr, struct task *task)
+{
+	if (!task->handover.is_safe || task->part->is_cancelling || dr->run->mode == RUN_PAUSED)
+		return;
+	if (!rates_allow(dr, task) || !follow_require(task, NEED_EARLY_ELECTION))
+		return;
+	drive_note_part(dr, task->part, SEVERITY_WARNING,
+		drive_text(dr,
+			"Broker %d goes on sending the copy, because the election failed: %s",
+			task->pt->leader, task->attempt.error));
+	task->need = NEED_NOTHING;
+	task->handover.is_over = true;
+}
+
+void handover_note_request(struct task *task)
+{
+	if (task->pt->leader == task->part->original.replicas[0])
+		task->part->has_moved_leader = true;
+}
+
+void handover_note_answer(struct task *task, bool may_have_effect)
+{
+	task->handover.is_sent |= may_have_effect;
+	task->part->has_moved_leader &= task->handover.is_sent;
+}
+
+/* Why the old leader can't be elected. NULL: the run goes on trying. */
+static const char *try_undo(struct driver *dr, struct task *task)
+{
+	mono_ms since = task->handover.undo_since;
+	int32_t old_leader = task->part->original.replicas[0];
+	enum succession verdict = judge(dr, task, old_leader, since);
+
+	if (!ids_has(task->pt->isr, task->pt->n_isr, old_leader))
+		return "The old leader is not in sync.";
+	/* A resumed run may still lack a fact. */
+	if (verdict == SUCCESSION_UNSAFE && drive_is_past(dr, since, SETTLE_MS))
+		return "An election may not be safe. Check it with kafops elect.";
+	if (drive_is_past(dr, since, PATIENCE_MS))
+		return "The election has had no effect. Try it with kafops elect.";
+	if (verdict == SUCCESSION_SAFE && follow_require(task, NEED_ELECTION))
+		return drive_text(dr, "The election failed: %s", task->attempt.error);
+	return NULL;
+}
+
+bool handover_undo(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+
+	if (!part->has_moved_leader || task->pt->leader != part->target.replicas[0])
+		return true;
+	if (!task->handover.undo_since.ms)
+		task->handover.undo_since = dr->now;
+	const char *why = try_undo(dr, task);
+
+	if (!why)
+		return false;
+	task->need = NEED_NOTHING;
+	drive_note_part(dr, part, SEVERITY_WARNING,
+		drive_text(dr, "After the cancel, broker %d leads in place of broker %d. %s",
+			task->pt->leader, part->original.replicas[0], why));
+	return true;
+}
+
+void handover_add_needs(const struct driver *dr, struct need_list *needs)
+{
+	const char **topics = mem_array(dr->n_tasks + 1, sizeof(*topics));
+	struct need need = { .facts = NEED_OVERRIDES | NEED_NEWCOMERS,
+		.every = TRAFFIC_CONFIRMING_MS,
+		.topics = topics };
+
+	need.newcomers.v = mem_array(dr->n_tasks + 1, sizeof(*need.newcomers.v));
+	for (size_t i = 0; i < dr->n_tasks; i++) {
+		const struct task *task = dr->tasks[i];
+		const struct run_part *part = task->part;
+		const struct plan_entry *list =
+			task->handover.undo_since.ms ? &part->original : &part->target;
+
+		if (!task->handover.needs_offsets)
+			continue;
+		topics[need.n_topics++] = list->topic;
+		need.newcomers.v[need.newcomers.n++] = (struct poll_subject){ .topic = list->topic,
+			.partition = list->partition,
+			.broker = list->replicas[0] };
+	}
+	if (need.n_topics > 0)
+		need_add(needs, need);
+	mem_free(&need.newcomers.v);
+	mem_free(&topics);
+}
