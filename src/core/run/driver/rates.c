@@ -74,14 +74,27 @@ static struct rate_view view_of(struct driver *dr, int32_t id, enum throttle_set
 	return rv;
 }
 
-/* Forgets the oldest value, but never the one that the broker has. */
-static void remember(struct driver *dr, struct run_rate *rate, int64_t value, int64_t present)
+/* The broker has this value, or may have it before the facts show that. */
+static bool may_be_present(const struct rate_view *rv, int64_t value)
+{
+	int64_t written;
+
+	if (rv->number && value == rv->number)
+		return true;
+	return rv->memo->after && str_to_i64(rv->memo->after, 1, INT64_MAX, &written) &&
+		value == written;
+}
+
+/* Forgets the oldest value that the broker can't have. */
+static void remember(
+	struct driver *dr, struct run_rate *rate, int64_t value, const struct rate_view *rv)
 {
 	size_t last = RUN_RATE_VALUES - 1;
 
 	if (!value || run_rate_has_value(rate, value))
 		return;
-	last -= present && rate->values[last] == present;
+	while (may_be_present(rv, rate->values[last]))
+		last--;
 	memmove(rate->values + 1, rate->values, last * sizeof(value));
 	rate->values[0] = value;
 	dr->run->gen++;
@@ -270,7 +283,7 @@ static int64_t share(
 		const struct run_rate *other = rate_of_other(dr, i, rv);
 
 		if (run_rate_has_value(other, rv->number))
-			remember(dr, rate, rv->number, rv->number);
+			remember(dr, rate, rv->number, rv);
 		if (other && other->wanted && (!lowest || other->wanted < lowest))
 			lowest = other->wanted;
 	}
@@ -280,8 +293,8 @@ static int64_t share(
 		wanted = lowest = probe;
 	dr->run->gen += rate->wanted != wanted;
 	rate->wanted = wanted;
-	remember(dr, rate, wanted, rv->number);
-	remember(dr, rate, lowest, rv->number);
+	remember(dr, rate, wanted, rv);
+	remember(dr, rate, lowest, rv);
 	return lowest;
 }
 
