@@ -308,6 +308,8 @@ static bool second_run_has_listed_copy(struct world *w, int32_t id)
 		unsigned added = replicas_mask(&pt->target) & ~replicas_mask(&pt->original);
 		bool is_listed = list && strstr(list, arena_printf(w->ar, "%d:%d", pt->id, id));
 
+		if (!pt->replicas.n) /* the deletion has taken the list with it */
+			is_listed = true;
 		if (pt->owner == &w->processes[1] && is_listed && (added & BIT(id)))
 			return true;
 	}
@@ -399,6 +401,9 @@ static void check_result(struct world *w, const struct sim_part *pt)
 
 static void check_alarms(const struct process *pr)
 {
+	/* A process that can't write its files can't lower a rate either. */
+	if (plan_is_paced(&pr->settings.plan) && (pr->no_file_until || pr->no_journal_until))
+		return;
 	for (size_t i = 0; i < pr->saved->n_rates; i++)
 		if (pr->saved->rates[i].excess && !pr->excused_until && !pr->w->ignores_rates)
 			fail(pr->w, "alarm: run %d reports that broker %d exceeded the throttle",

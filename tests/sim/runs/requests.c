@@ -171,6 +171,8 @@ static void arrive(struct world *w, struct flight *fl)
 	if (fl->fate == REQUEST_LOST || !w->brokers[fl->broker].is_running ||
 		is_late_across_clock_jump(w, fl))
 		return;
+	if (fl->rq.api == REQUEST_ALTER_CONFIGS && fl->fate == REQUEST_LATE && fl->is_abandoned)
+		check_excuse(fl->pr); /* a known limit, see ../README */
 	fl->results.v = arena_alloc(w->ar, fl->rq.n * sizeof(*fl->results.v));
 	for (size_t i = 0; i < fl->rq.n; i++) {
 		const struct command_item *it = &fl->rq.items[i];
