@@ -191,10 +191,11 @@ CLAIM(a_given_time_needs_a_lower_throttle_if_the_new_leaders_send)
 	apply();
 	set("u", 0, "2,3");
 	set("u", 1, "3,4");
-	facts.settings = (struct plan_settings){ .within = 131000 };
+	facts.settings = (struct plan_settings){ .within = 142000 };
 	assert_in_range(forecast().throttle, MB, MB + 1);
-	assert_in_range(forecast().seconds_max, 130, 131);
+	assert_in_range(forecast().seconds_max, 141, 142);
 	facts.has_no_handover = true;
+	facts.settings.within = 131000;
 	assert_in_range(forecast().throttle, 2 * MB, 2 * MB + 1);
 }
 

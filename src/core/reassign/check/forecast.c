@@ -60,6 +60,7 @@ struct work {
 	struct throttle_list leaders, followers; /* of the topic being added */
 	int64_t n_partitions;                    /* that get a new replica, with their weights */
 	int64_t small_under;  /* the throttle that decides which leaders move early */
+	bool has_handover;    /* some leader does */
 	uint32_t *n_tiered;   /* copies, by leader and then by target; NULL: none */
 	uint32_t most_tiered; /* the highest of those counts */
 };
@@ -190,6 +191,7 @@ static void add_copies(
 		else if (!is_out_listed)
 			to->has_unlisted = true;
 	}
+	wk->has_handover |= sender != pt->leader;
 	if (nth > 0)
 		wk->n_partitions += waits_for_polls ? LISTED_WEIGHT : 1;
 	/* Without a leader, any replica may become the source. */
@@ -288,6 +290,7 @@ static void count_traffic(struct work *wk, int64_t small_under)
 	memset(wk->traffic, 0, (cl->n_brokers + 1) * sizeof(*wk->traffic));
 	mem_free(&wk->n_tiered);
 	wk->n_partitions = 0;
+	wk->has_handover = false;
 	wk->small_under = small_under;
 	for (size_t at = 0; at < cl->n_brokers; at++)
 		add_broker(wk, at);
@@ -468,6 +471,12 @@ static double slot_seconds_of_moves(const struct work *wk)
 	return (double)wk->n_partitions * ONE_MOVE_MOST_MS / 1000 / n_slots;
 }
 
+/* If all brokers send and receive, they wait for each other. The last copies can miss a burst. */
+static int64_t handover_seconds(const struct work *wk)
+{
+	return wk->has_handover ? BURST_SECONDS : 0;
+}
+
 /* Whether the lanes that the throttle limits finish in time. */
 static bool is_fast_enough(const struct work *wk, int64_t throttle, double seconds)
 {
@@ -488,7 +497,8 @@ static bool is_fast_enough(const struct work *wk, int64_t throttle, double secon
 static int64_t throttle_within(const struct work *wk, dur_ms within)
 {
 	double given = (double)within / 1000;
-	double left = (given - BURST_SECONDS) * 100 / (100 + SLACK_PERCENT) -
+	double margin = (double)(BURST_SECONDS + handover_seconds(wk));
+	double left = (given - margin) * 100 / (100 + SLACK_PERCENT) -
 		timing_at(wk, 0).dir_moves.max - slot_seconds_of_moves(wk);
 	int64_t low = THROTTLE_FLOOR, high = RATE_MAX;
 
@@ -673,6 +683,8 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	wk.fc.measured = ck->measured;
 	timing = wk.fc.timetable ? timing_by_timetable(&wk) : timing_at(&wk, wk.fc.throttle);
 	set_times(&wk.fc, &timing);
+	if (wk.fc.seconds_max > 0)
+		wk.fc.seconds_max += handover_seconds(&wk);
 	allow_for_slots(&wk);
 	allow_for_partitions(&wk.fc, cl, wk.n_partitions);
 	allow_for_tiered(&wk.fc, wk.most_tiered);
