@@ -199,9 +199,11 @@ static void brokers_without_room_follow_the_log(void **state)
 	run->parts = parts;
 	run->n_parts = 100;
 	assert_shows(&progress_page, "more with fewer bytes left, below the log");
-	assert_true(strstr(text_of(&progress_page), " 199 ") <
-		strstr(text_of(&progress_page), "oncall"));
-	assert_non_null(strstr(strstr(text_of(&progress_page), "oncall"), " 100 "));
+	const char *text = text_of(&progress_page);
+	const char *largest = strstr(text, " 199 "), *log = strstr(text, "oncall");
+
+	assert_true(largest && log && largest < log);
+	assert_non_null(strstr(log, " 100 "));
 	run->parts = own;
 	run->n_parts = 2;
 }
