@@ -10,6 +10,7 @@
  */
 #include <dlfcn.h>
 #include <errno.h>
+#include <netdb.h>
 #include <poll.h>
 #include <pthread.h>
 #include <stdlib.h>
@@ -76,6 +77,9 @@ WITH_PAUSE(ssize_t, send, (int fd, const void *buf, size_t n, int flags), (fd, b
 WITH_PAUSE(ssize_t, recv, (int fd, void *buf, size_t n, int flags), (fd, buf, n, flags))
 WITH_PAUSE(int, poll, (struct pollfd * fds, nfds_t nfds, int timeout), (fds, nfds, timeout))
 WITH_PAUSE(int, close, (int fd), (fd))
+WITH_PAUSE(int, getaddrinfo,
+	(const char *name, const char *service, const struct addrinfo *req, struct addrinfo **pai),
+	(name, service, req, pai))
 WITH_PAUSE(int, pthread_cond_signal, (pthread_cond_t * cond), (cond))
 WITH_PAUSE(int, pthread_cond_broadcast, (pthread_cond_t * cond), (cond))
 

@@ -61,6 +61,11 @@ void net_free(struct net **pp);
 /* Before the first net_on_ready: tries the first `n` addresses of the name last. Any `n` is valid. */
 void net_rotate(struct net *nt, size_t n);
 
+/* Before the first net_on_ready: the lookup of the name may take `limit_ms`, and the timeout starts after it. */
+void net_limit_lookup(struct net *nt, dur_ms limit_ms, mono_ms now);
+/* When the timeout ends, or would have ended. */
+mono_ms net_timeout_at(const struct net *nt);
+
 enum net_state net_state(const struct net *nt);
 /* The step in progress, or the one that failed. STEP_KAFKA once the connection was open. With a proxy there is no STEP_NAME, and
  * STEP_TCP is the proxy's connection to the broker. A tunnel that ends before the broker's first byte fails at STEP_TCP. */

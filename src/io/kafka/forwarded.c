@@ -148,6 +148,7 @@ static void connect_broker(struct forwarded *fw, const struct klink *link)
 		struct kconn_where where =
 			kclient_where(kc, klink_broker(link), link->host, link->port);
 
+		where.lookup_timeout_ms = where.ready_timeout_ms; /* it says nothing about Kafka */
 		where.ready_timeout_ms = deadline(fw);
 		fw->broker = link->id;
 		fw->is_reused = false;

@@ -177,6 +177,8 @@ static bool turn(struct kconn *kc)
 		return false;
 	if (net_state(kc->net) != NET_OPEN)
 		return true;
+	if (kc->phase == KCONN_TO_CONNECT)
+		kc->until = net_timeout_at(kc->net);
 	if (kc->phase == KCONN_TO_CONNECT && !ask_versions(kc, WIRE_VERSIONS_USUAL))
 		return false;
 	if (is_login_due(kc) && !log_in(kc))
@@ -376,6 +378,8 @@ struct kconn *kconn_new(const struct kconn_where *where, mono_ms now)
 	kc->memory = arena_new(0);
 	wire_writer_init(&kc->wr, REQUEST_MAX_BYTES);
 	kc->net = net_new(where->host, where->port, where->route, where->tls, where->ready_timeout_ms, now);
+	if (where->lookup_timeout_ms > 0)
+		net_limit_lookup(kc->net, where->lookup_timeout_ms, now);
 	return kc;
 }
 

@@ -51,6 +51,7 @@ struct kconn_where {
 	bool waits_for_turn;       /* the first login begins only after kconn_give_turn */
 	const char *client_id;     /* NULL: "kafops" */
 	dur_ms ready_timeout_ms;   /* for all that comes before it is ready */
+	dur_ms lookup_timeout_ms;  /* for the name, before that time starts; 0: the lookup is part of it */
 	bool may_write;            /* else an API that changes a cluster can't be begun: that would be a bug */
 	bool was_answered;         /* the cluster's brokers have answered requests with the same settings: they are what they should be */
 	char **cluster_id;         /* borrowed; a forwarded port must lead there, and the first check fills in NULL. NULL: no check */

@@ -43,6 +43,7 @@ struct net {
 	char name[3 * NAME_MAX_BYTES];
 	struct net_tls *tls;           /* borrowed; NULL: plain */
 	dur_ms timeout_ms;
+	dur_ms after_lookup_ms; /* the timeout that follows a lookup with a limit of its own; 0: none */
 	mono_ms until;
 	struct resolve_lookup *lookup; /* while resolving */
 	struct resolve_result addresses;
@@ -485,6 +486,18 @@ struct net *net_new(const char *host, int port, const struct route *route, struc
 	return nt;
 }
 
+void net_limit_lookup(struct net *nt, dur_ms limit_ms, mono_ms now)
+{
+	nt->after_lookup_ms = nt->timeout_ms;
+	nt->timeout_ms = limit_ms;
+	nt->until = (mono_ms){ now.ms + limit_ms };
+}
+
+mono_ms net_timeout_at(const struct net *nt)
+{
+	return nt->until;
+}
+
 void net_free(struct net **pp)
 {
 	if (*pp == NULL)
@@ -591,6 +604,11 @@ bool net_on_ready(struct net *nt, mono_ms now, struct err *err)
 {
 	if (nt->state == NET_RESOLVING)
 		step_resolving(nt);
+	if (nt->state != NET_RESOLVING && nt->after_lookup_ms > 0) {
+		nt->timeout_ms = nt->after_lookup_ms;
+		nt->until = (mono_ms){ now.ms + nt->timeout_ms };
+		nt->after_lookup_ms = 0;
+	}
 	if (nt->state == NET_CONNECTING)
 		step_connecting(nt, now);
 	if (nt->state == NET_ASKING_PROXY)
