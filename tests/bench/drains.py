@@ -333,7 +333,8 @@ class Drain:
         ahead = timeline.lead(self.case.throttle) / self.case.throttle
         figures = self.judge(timeline) if who == "kafops" else ""
         print(f"  {who}: {len(self.items):,} partitions in {seconds:.1f} s "
-              f"(floor {self.least_seconds():.0f} s), at most {ahead:.1f} s ahead of the throttle{figures}", flush=True)
+              f"(floor {self.least_seconds():.0f} s), "
+              f"at most {ahead:.1f} s ahead of the throttle{figures}", flush=True)
         if os.environ.get("TIMELINE"):
             timeline.show()
         return seconds, self.least_seconds()
