@@ -103,16 +103,18 @@ static int16_t newest_version(enum wire_api api)
 }
 
 /* The broker expects exactly `n` requests. Each answer is only a delay of DELAY_MS. */
-static struct peer_run start_broker(enum wire_api api, int n)
+static struct peer_run start_broker(const struct read_type *type, int n)
 {
-	int16_t version = newest_version(api);
-	bool has_tags = api != WIRE_API_VERSIONS && wire_api_is_flexible(api, version);
+	enum wire_api api = type->api;
+	int16_t offered = newest_version(api);
+	int version = type->most_version ? type->most_version : offered;
+	bool has_tags = api != WIRE_API_VERSIONS && wire_api_is_flexible(api, (int16_t)version);
 	SCOPED_STRBUF(script);
 
 	strbuf_printf(&script,
 		"accept; expect ApiVersions 3; answer 0000 03 %04x0000%04x00 00030000000500 "
 		"0000000000;",
-		(unsigned)wire_api_get(api)->key, (unsigned)version);
+		(unsigned)wire_api_get(api)->key, (unsigned)offered);
 	for (int i = 0; i < n; i++)
 		strbuf_printf(&script, "expect %s %d; answer %s %08x;", wire_api_get(api)->name,
 			version, has_tags ? "00" : "", (unsigned)DELAY_MS);
@@ -125,7 +127,7 @@ static void begin(struct client *client, const struct read_row *row, bool is_kra
 	struct kclient *kc = &client->kc;
 
 	*client = (struct client){ .row = row, .config.request_timeout_ms = PEER_PATIENCE_MS };
-	client->peer = start_broker(row->type->api, n_requests);
+	client->peer = start_broker(row->type, n_requests);
 	*kc = (struct kclient){ .opt.config = &client->config,
 		.times = poll_times_alone(),
 		.out_lock = PTHREAD_MUTEX_INITIALIZER,
