@@ -39,11 +39,16 @@ def run(number):
     return title, "\n".join(team.story + notes + team.errors) if team.errors else None, counts
 
 
+def end_at_sigterm():
+    """A worker that waits for a lock can miss a handler in Python, and the pool would wait forever."""
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
+
+
 def main():
     totals = Counter()
     n_failed = 0
     print(f"1..{len(NUMBERS)}", flush=True)
-    with multiprocessing.Pool(JOBS, maxtasksperchild=1) as pool:
+    with multiprocessing.Pool(JOBS, end_at_sigterm, maxtasksperchild=1) as pool:
         for index, (title, failure, counts) in enumerate(pool.imap_unordered(run, NUMBERS), 1):
             totals.update(counts)
             print(f"{'not ok' if failure else 'ok'} {index} - {title}", flush=True)
