@@ -229,7 +229,7 @@ bool orders_give(struct runner *rn, struct run_slot *slot, struct run_order *ord
 	struct err *err);
 /* Takes the orders of other processes. */
 void orders_take(struct runner *rn, struct run_slot *slot);
-/* After taking a run that no process drove: the operator hasn't asked for more partitions.
+/* Keeps a run that had no driver from starting more partitions.
  * `is_halted`: the operator has paused, stopped or cancelled the run, which ends its alarm. */
 void orders_hold_back(struct runner *rn, struct run_slot *slot, bool is_halted);
 bool order_halts_run(const struct run_order *order);
