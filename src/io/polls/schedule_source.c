@@ -601,6 +601,14 @@ bool source_delays(const struct schedule *sched, const struct slot *slot)
 	return is_guarded(sched, slot) || (slot->kind == POLL_REASSIGNING && sched->source.judges);
 }
 
+/* An unlisted broker that runs is queried again, after the source and its peers. */
+static bool is_compared_in_full(const struct polled_broker *br)
+{
+	bool awaits_confirmation = br->runs_since.ms && !br->stays_unlisted;
+
+	return br->slots[POLL_PEER_METADATA].is_first_over && !awaits_confirmation;
+}
+
 mono_ms source_deadline(const struct schedule *sched)
 {
 	const struct source_check *source = &sched->source;
@@ -611,8 +619,7 @@ mono_ms source_deadline(const struct schedule *sched)
 	for (size_t i = 0; i < sched->n_brokers; i++) {
 		const struct polled_broker *br = sched->brokers[i];
 
-		if (!source_queries(sched, br) || br->has_failed ||
-			br->slots[POLL_PEER_METADATA].is_first_over)
+		if (!source_queries(sched, br) || br->has_failed || is_compared_in_full(br))
 			continue;
 		bool may_be_down = is_bootstrap(br) && !br->runs_since.ms;
 

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "base/hash.h"
 #include "core/cluster/metadata.h"
 #include "tests/lib/unit.h"
 
@@ -24,6 +25,11 @@ struct simulation {
 	struct cache caches[LISTED];
 	int32_t source; /* of the last Metadata */
 	bool found_unregistered;
+};
+
+struct request {
+	enum poll_kind kind;
+	int32_t id;
 };
 
 static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
@@ -71,19 +77,48 @@ static void set_all_caches(struct simulation *sim, struct cache cache)
 		sim->caches[id] = cache;
 }
 
-static void begin(struct simulation *sim)
+static void connect_all(struct simulation *sim, bool once)
 {
 	static const int32_t ids[] = { 0, 1, 2, BOOTSTRAP };
 	struct poll_times times = poll_times_alone();
 	unsigned polls = 1u << POLL_METADATA | 1u << POLL_PEER_METADATA;
 
 	*sim = (struct simulation){ .now = { 1000 } };
-	sim->sched = schedule_new(&times, polls, false, 1);
+	sim->sched = schedule_new(&times, polls, once, 1);
 	schedule_brokers(sim->sched, ids, LISTED + 1, sim->now);
 	for (int i = 0; i <= LISTED; i++)
 		schedule_link(sim->sched, ids[i], LINK_UP, sim->now);
+}
+
+static void begin(struct simulation *sim)
+{
+	connect_all(sim, false);
 	set_all_caches(sim, (struct cache){ .controller = 0, .lists_fourth_broker = true });
 	run(sim, 10000);
+}
+
+/* The seed chooses the order of the answers, and which of them share a millisecond. */
+static void read_once(struct simulation *sim, uint64_t seed)
+{
+	struct request open[2 * (LISTED + 1)];
+	size_t n_open = 0;
+
+	for (int step = 0;; step++) {
+		uint64_t chance = hash_int(hash_int(HASH_START, seed), step) >> 32;
+		struct request next;
+
+		while (schedule_next(sim->sched, sim->now, &next.kind, &next.id))
+			open[n_open++] = next;
+		if (schedule_is_first_over(sim->sched))
+			return;
+		assert_true(n_open > 0);
+		size_t chosen = chance / 2 % n_open;
+
+		next = open[chosen];
+		open[chosen] = open[--n_open];
+		sim->now.ms += chance % 2;
+		answer(sim, next.kind, next.id);
+	}
 }
 
 static void a_new_controller_becomes_the_source_once_its_cache_has_caught_up(void **state)
@@ -120,11 +155,27 @@ static void a_broker_is_not_unregistered_while_another_cache_lists_it(void **sta
 	schedule_free(&sim.sched);
 }
 
+static void a_single_reading_finds_an_unregistered_broker_in_any_order_of_answers(void **state)
+{
+	for (uint64_t seed = 0; seed < 600; seed++) {
+		struct simulation sim;
+
+		connect_all(&sim, true);
+		set_all_caches(&sim, (struct cache){ .controller = (int32_t)(seed % LISTED) });
+		read_once(&sim, seed);
+		if (!sim.found_unregistered)
+			fail_msg("seed %d", (int)seed);
+		schedule_free(&sim.sched);
+	}
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_new_controller_becomes_the_source_once_its_cache_has_caught_up),
 		cmocka_unit_test(a_broker_is_not_unregistered_while_another_cache_lists_it),
+		cmocka_unit_test(
+			a_single_reading_finds_an_unregistered_broker_in_any_order_of_answers),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
