@@ -4,6 +4,7 @@
 Each topic overrides all of these settings but one, so the histories can share the cluster.
 """
 
+import json
 import re
 import shlex
 
@@ -16,6 +17,7 @@ from topic import Topic, await_retention
 
 ODD = 3
 USUAL = {"retention.ms": 604800000, "retention.bytes": -1, "cleanup.policy": "delete"}
+ALIKE = ("twin with its own value", "twin on an equal broker")
 EXIT_REFUSED = 3
 ANNOUNCEMENT = re.compile(
     r"(?:can delete|has already deleted) (?:about |up to )?(?:ALL )?(\d+)(?: of \d+)? record")
@@ -31,7 +33,7 @@ class MoveHistory(History):
         self.traits.add(self.change.make.__name__)
         setting = self.choose(*USUAL)
         self.change.make(Trial(self, setting, twin=None))
-        twins = ["twin with its own value", "twin on an equal broker", "twin within the limits"]
+        twins = [*ALIKE, "twin within the limits"]
         self.change.make(Trial(self, setting, twin=self.choose(*twins)))
 
 
@@ -132,7 +134,7 @@ class Trial:
         elif self.setting != "cleanup.policy":
             self.check("retention: at most one record too many is announced",
                        announced <= len(lost) + 1, evidence)
-        if self.twin in ("twin with its own value", "twin on an equal broker"):
+        if self.twin in ALIKE:
             self.check("twin: equal settings get no finding", "unlike broker" not in done.text, done.text)
 
 
@@ -171,6 +173,34 @@ def election(trial):
     trial.judge(done)
 
 
+def cancelled_drain(trial):
+    """The copy is too slow to end, so only an early election can change the leader."""
+    def reader_gets_all(moment):
+        trial.await_retention(moment)
+        trial.check(f"early election: the reader gets every record {moment}",
+                    trial.reader.gets("earliest") == trial.before)
+
+    trial.fill_with_follower()
+    if not trial.before:
+        return
+    replicas = [trial.target, *{2, ODD} - {trial.target}]
+    path = SCRATCH / f"{trial.name}.json"
+    path.write_text(json.dumps({"partitions": [{"topic": trial.name, "partition": 0, "replicas": replicas}]}))
+    started = trial.execute("--reassignment-json-file", path, "--throttle", 2, "--accept-data-loss",
+                            "--detach")
+    wait("the move", lambda: len(java("replicas", trial.name)) == 3)
+    if trial.twin in ALIKE:
+        wait("the early election", lambda: java("leader", trial.name) == trial.target)
+        trial.history.traits.add("early election")
+    reader_gets_all("meanwhile")
+    if not trial.twin:
+        trial.check("early election: a broker that keeps less doesn't lead", java("leader", trial.name) == 1)
+    trial.kafops("reassign", "--cancel", started.items[0]["run"], "--expect-partitions", 1,
+                 "--operate", "--execute")
+    wait("the old leader", lambda: java("leader", trial.name) == 1)
+    reader_gets_all("afterwards")
+
+
 def undo(trial):
     trial.create(trial.target)
     away = trial.execute(*trial.plan("--to", 1))
@@ -179,4 +209,4 @@ def undo(trial):
     trial.run("--undo", away.items[0]["run"])
 
 
-CHANGES = [undo, move, election, drain, add_replica, demotion]
+CHANGES = [undo, move, election, drain, add_replica, demotion, cancelled_drain]

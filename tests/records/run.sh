@@ -14,9 +14,9 @@
 # shellcheck source=../e2e/groups-lib.sh
 . "$(dirname "$0")/../e2e/groups-lib.sh"
 
-runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56 4.4.0-moves:30 2.8.2-moves:30} sample_seconds=60
+runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56 4.4.0-moves:35 2.8.2-moves:35} sample_seconds=60
 [ $# = 0 ] || runs=$1:42 sample_seconds=12
-[[ ${1:-} != *-moves ]] || runs=$1:6
+[[ ${1:-} != *-moves ]] || runs=$1:7
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 
 options=(--broker-jvm -Xmx512m)
