@@ -91,9 +91,8 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 	const struct command *cm = g->change.cm;
 	const struct findings *fs = &g->change.findings;
 	struct command_words words = cm->ops->words(cm, fa, fs->text);
-	uint64_t id = (uint64_t)fa->now.ms << 20 | (g->opt.seed & 0xfffff);
 
-	re->id = g->last_id = id > g->last_id ? id : g->last_id + 1;
+	re->id = g->last_id = record_next_id(g->last_id, fa->now, g->opt.seed);
 	re->effect = words.effect;
 	re->text = g->change.refused;
 	re->findings = fs->v;

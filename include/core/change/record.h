@@ -127,6 +127,9 @@ const char *record_done(const struct record *re);
 /* What goes between the text of a refusal and its effect, in one line. */
 const char *record_separator(const struct record *re);
 
+/* The time, and 20 bits of `seed` that keep the journal's writers apart. Always above `last`. */
+uint64_t record_next_id(uint64_t last, wall_ms now, uint64_t seed);
+
 enum { RECORD_ID_MAX = 17 };
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id);
 bool record_id_parse(const char *text, uint64_t *id);

@@ -7,7 +7,6 @@
 #include "app/audit.h"
 #include "app/session/session.h"
 #include "base/mem.h"
-#include "base/minmax.h"
 #include "core/change/rescue.h"
 #include "core/cluster/outcome.h"
 #include "io/files/journal.h"
@@ -147,9 +146,9 @@ void operate_note_order(
 {
 	const struct cluster *cl = session_cluster(op->ss);
 	wall_ms now = session_now(op->ss);
-	uint64_t id = (uint64_t)now.ms << 20 | ((op->gate_options.seed ^ 1 << 18) & 0xfffff);
+	uint64_t seed = op->gate_options.seed ^ 1 << 18; /* differs from the seeds of both gates */
 
-	op->last_note_id = MAX(id, op->last_note_id + 1);
+	op->last_note_id = record_next_id(op->last_note_id, now, seed);
 	struct record note = { .id = op->last_note_id,
 		.at = now,
 		.phase = RECORD_NOTE,

@@ -229,6 +229,13 @@ const char *record_done(const struct record *re)
 									  : ops->done;
 }
 
+uint64_t record_next_id(uint64_t last, wall_ms now, uint64_t seed)
+{
+	uint64_t id = (uint64_t)now.ms << 20 | (seed & 0xfffff);
+
+	return id > last ? id : last + 1;
+}
+
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id)
 {
 	str_printf(out, RECORD_ID_MAX, "%016llx", (unsigned long long)id);
