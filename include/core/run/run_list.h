@@ -5,6 +5,10 @@
 
 #include "core/run/driver.h"
 
+/* Formats for the run's id, and for its holder. */
+#define RUN_ONLY_SAVED "Run %s has saved the request, but it isn't in force yet."
+#define RUN_DRIVER_STALLED "The driver, %s, is suspended or doesn't renew its lock"
+
 struct run_entry {
 	const char *id, *path;
 	const char *argument;    /* names the run in a command: the id, or else the path */

@@ -274,7 +274,7 @@ const struct run_entry *runner_start(struct runner *rn, struct run *run, struct 
 /* The driver's own line follows, and names neither an account nor a lost process. */
 static void note_resumption(struct runner *rn, struct run_slot *slot)
 {
-	const char *user = rn->op->who.login ? rn->op->who.login : "an unknown user";
+	const char *user = runner_user(rn);
 	const char *lost = slot->earlier_process.name;
 	struct run *run = slot->run;
 	wall_ms now = session_now(rn->op->ss);

@@ -24,6 +24,13 @@ const char *slot_path(const struct run_slot *slot, const char *name, char out[PA
 	return out;
 }
 
+long slot_holder_token(const struct run_slot *slot)
+{
+	char path[PATH_MAX];
+
+	return lease_token_at(slot_path(slot, "lock", path));
+}
+
 const char *slot_sibling(const struct run_slot *slot, const char *suffix, char out[PATH_MAX])
 {
 	size_t stem = strlen(slot->path) - (str_ends(slot->path, ".json") ? strlen(".json") : 0);

@@ -277,12 +277,10 @@ static bool obey_own(struct runner *rn, struct run_slot *slot, const struct run_
 static void sign(
 	const struct runner *rn, const struct run_slot *slot, struct run_order *orders, size_t n)
 {
-	char path[PATH_MAX];
-
-	if (orders[0].is_automatic || lease_token_at(slot_path(slot, "lock", path)) == 0)
+	if (orders[0].is_automatic || slot_holder_token(slot) == 0)
 		return;
 	for (size_t i = 0; i < n; i++) {
-		orders[i].user = rn->op->who.login ? rn->op->who.login : "an unknown user";
+		orders[i].user = runner_user(rn);
 		orders[i].host = rn->op->who.host;
 	}
 }

@@ -140,6 +140,11 @@ static inline dur_ms runner_until(const struct runner *rn, mono_ms at)
 	return left > 0 ? left : 0;
 }
 
+static inline const char *runner_user(const struct runner *rn)
+{
+	return rn->op->who.login ? rn->op->who.login : "an unknown user";
+}
+
 static inline bool slot_is_open(const struct run_slot *slot)
 {
 	return slot->run != NULL && slot->run->ended_at.ms == 0;
@@ -157,6 +162,8 @@ void runner_enter_cluster(struct runner *rn, const char *cluster_id);
 
 /* runner_file.c. The path of `name` in the run's work folder; with NULL, that of the folder. */
 const char *slot_path(const struct run_slot *slot, const char *name, char out[PATH_MAX]);
+/* Reads the run's lock. 0: there is no holder, or it is an older kafops. */
+long slot_holder_token(const struct run_slot *slot);
 /* The path of the run file, with another suffix. */
 const char *slot_sibling(const struct run_slot *slot, const char *suffix, char out[PATH_MAX]);
 /* The files there that kafops has made: digits and dashes, then `suffix`. */

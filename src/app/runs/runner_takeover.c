@@ -22,9 +22,7 @@ static const char *cause_of_takeover(const struct runner *rn, const struct run_s
 
 bool takeover_is_possible(const struct runner *rn, const struct run_slot *slot)
 {
-	char path[PATH_MAX];
-
-	return cause_of_takeover(rn, slot) && lease_token_at(slot_path(slot, "lock", path)) != 0;
+	return cause_of_takeover(rn, slot) && slot_holder_token(slot) != 0;
 }
 
 /* ---- the rights of this login ---- */
@@ -93,13 +91,13 @@ static bool may_take_over(struct runner *rn, struct run_slot *slot, long token, 
 
 bool takeover_try(struct runner *rn, struct run_slot *slot)
 {
-	char path[PATH_MAX], holder[LEASE_HOLDER_MAX];
+	char holder[LEASE_HOLDER_MAX];
 
 	err_init(&slot->wait.obstacle);
 	if (!cause_of_takeover(rn, slot))
 		return false;
 	/* The token comes first, so that it never belongs to a later holder. */
-	long token = lease_token_at(slot_path(slot, "lock", path));
+	long token = slot_holder_token(slot);
 
 	folder_refresh(rn, slot, false);
 	const char *cause = cause_of_takeover(rn, slot);
@@ -110,9 +108,8 @@ bool takeover_try(struct runner *rn, struct run_slot *slot)
 	if (!hold_take(rn, slot, token, &slot->wait.obstacle))
 		return false;
 	struct run_facts fa = turn_facts(rn, slot);
-	const char *user = rn->op->who.login;
 
-	driver_take_over(slot->driver, &fa, holder, user ? user : "an unknown user", cause);
+	driver_take_over(slot->driver, &fa, holder, runner_user(rn), cause);
 	slot->is_taken_over = true;
 	return true;
 }

@@ -15,14 +15,13 @@ void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order
 	bool changes_rates = order && run_verb_changes_rates(order->verb);
 	bool ends_moves =
 		order && (order->verb == ORDER_CANCEL || order->verb == ORDER_CANCEL_FULL);
-	char path[PATH_MAX];
 
 	if (!wait->is_on)
 		*wait = (struct holder_wait){ .is_on = true };
 	wait->wants_run = order == NULL;
 	wait->needs_throttles |= changes_rates || (!ends_moves && slot->run->n_rates > 0);
 	wait->is_halting |= order && order_halts_run(order);
-	wait->is_unreported |= changes_rates && lease_token_at(slot_path(slot, "lock", path)) == 0;
+	wait->is_unreported |= changes_rates && slot_holder_token(slot) == 0;
 	wait->has_taken_run = false;
 	err_init(&slot->refusal);
 	renew_patience(rn, slot);
@@ -50,8 +49,7 @@ static void put_causes(struct strbuf *out, const struct run_slot *slot)
 	const struct err *obstacle = &slot->wait.obstacle;
 
 	if (slot->is_stalled)
-		strbuf_printf(out, " The driver, %s, is suspended or doesn't renew its lock.",
-			slot->holder);
+		strbuf_printf(out, " " RUN_DRIVER_STALLED ".", slot->holder);
 	else if (slot->posted_texts != NULL && slot->posted.blocker != NULL)
 		strbuf_printf(out, " %s", slot->posted.blocker);
 	if (obstacle->code != ERR_NONE)
@@ -75,8 +73,7 @@ bool wait_give_up(struct runner *rn, struct run_slot *slot)
 		strbuf_printf(
 			&text, "Run %s isn't resumed, and stays with %s.", slot->id, slot->holder);
 	else
-		strbuf_printf(&text, "Run %s has saved the request, but it isn't in force yet.",
-			slot->id);
+		strbuf_printf(&text, RUN_ONLY_SAVED, slot->id);
 	put_causes(&text, slot);
 	err_set(&slot->refusal, ERR_TIMEOUT, "%s", text.s);
 	slot->is_only_saved = !is_withdrawn && !slot->wait.wants_run;

@@ -283,8 +283,8 @@ static bool is_closed(const struct reassign *re)
 
 static int warn_only_saved(struct reassign *re, const struct run_entry *entry)
 {
-	batch_warn(re->job, "Run %s has saved the request, but it isn't in force yet. To check: %s",
-		entry->id, reassign_other_command(re, "reassign --runs"));
+	batch_warn(re->job, RUN_ONLY_SAVED " To check: %s", entry->id,
+		reassign_other_command(re, "reassign --runs"));
 	return EXIT_IN_PROGRESS;
 }
 

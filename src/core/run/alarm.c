@@ -60,9 +60,7 @@ struct run_alarm run_alarm_of(const struct run_entry *entry, struct arena *ar)
 	if (entry->is_stalled)
 		return (struct run_alarm){ .cause = "driver-stalled",
 			.brief = "is stalled",
-			.detail = arena_printf(ar,
-				"The driver, %s, is suspended or doesn't renew its lock.",
-				entry->holder) };
+			.detail = arena_printf(ar, RUN_DRIVER_STALLED ".", entry->holder) };
 	if (entry->held != HELD_BY_NONE && run_entry_failure(entry))
 		return (struct run_alarm){ .cause = "driver-cannot-act",
 			.brief = "has a driver that can't act",

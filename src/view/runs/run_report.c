@@ -143,8 +143,8 @@ const char *run_left_text(const struct run *run, const struct cluster *cl, struc
 const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
 {
 	return arena_printf(ar,
-		"The driver, %s, is suspended or doesn't renew its lock, so no partition starts. "
-		"To take over, use --resume, --control or --cancel.",
+		RUN_DRIVER_STALLED ", so no partition starts. "
+				   "To take over, use --resume, --control or --cancel.",
 		entry->holder);
 }
 
