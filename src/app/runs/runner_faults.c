@@ -57,6 +57,7 @@ static dur_ms age_of(const struct runner *rn, mono_ms at)
 	return mono_since(runner_after(rn, 0), at);
 }
 
+/* Also without a run, because fault_check_own looks at the seconds before an order. */
 void fault_follow(struct runner *rn)
 {
 	struct err why = { 0 };

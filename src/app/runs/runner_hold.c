@@ -69,7 +69,7 @@ void hold_record_process(struct run_slot *slot)
 	slot->earlier_process = run->process;
 	slot->is_only_steered = false;
 	run->process = (struct run_process){ .name = arena_strdup(run->ar, slot->holder) };
-	slot->saved_gen = run->gen++;
+	run->gen++;
 }
 
 static void begin_driving(struct runner *rn, struct run_slot *slot)
@@ -209,6 +209,7 @@ bool hold_lock_open(struct runner *rn, struct run_slot *slot, long token, struct
 		unlock(slot, true);
 		return false;
 	}
+	slot->saved_gen = slot->run->gen; /* the run is as in its file */
 	slot->run->settings.no_wait = false;
 	hold_record_process(slot);
 	begin_driving(rn, slot);

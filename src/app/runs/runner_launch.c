@@ -54,35 +54,55 @@ bool slot_is_launched(const struct run_slot *slot)
 		str_same(slot->holder, lease_name_of(slot->launched_pid, name));
 }
 
-static bool hand_over(struct runner *rn, struct run_slot *slot, struct err *err)
+/* Returns the process's id, or 0. */
+static long start_process(struct runner *rn, struct run_slot *slot, struct err *err)
 {
 	struct launch launch = { .token = lease_token(slot->lease), .is_new = slot->is_new };
-	struct err why = { 0 };
-	char path[PATH_MAX];
 
 	str_printf(launch.cluster_id, sizeof(launch.cluster_id), "%s", rn->cluster_id);
 	str_printf(launch.run, sizeof(launch.run), "%s", slot_argument(rn, slot));
 	slot->is_new = false;
 	slot_save_now(rn, slot);
-	if (!rn->launches && launcher_ends_with_us())
-		err_set(&why, ERR_REFUSED, "this is the container's first process");
-	slot->launched_pid = why.code == ERR_NONE ? launcher_start(&launch, &why) : 0;
-	if (slot->launched_pid == 0 && slot->is_taken_over)
+	if (!rn->launches && launcher_ends_with_us()) {
+		err_set(err, ERR_REFUSED, "this is the container's first process");
+		return 0;
+	}
+	return launcher_start(&launch, err);
+}
+
+static void leave_to_process(struct runner *rn, struct run_slot *slot)
+{
+	char path[PATH_MAX];
+
+	hold_drop(rn, slot);
+	driver_free(&slot->driver);
+	fd_close(teamfile_create(mark_path(slot, path)));
+	slot->is_unseen = true;
+	folder_refresh(rn, slot, true);
+}
+
+static void leave_without_driver(struct runner *rn, struct run_slot *slot)
+{
+	if (slot->is_taken_over)
 		slot->run->process.failure = "It took over the run, but couldn't start a process.";
 	slot->run->gen++;
-	if (slot->launched_pid > 0)
-		hold_drop(rn, slot);
-	else
-		hold_release(rn, slot);
+	hold_release(rn, slot);
 	driver_free(&slot->driver);
-	if (slot->launched_pid > 0)
-		fd_close(teamfile_create(mark_path(slot, path)));
-	slot->is_unseen |= slot->launched_pid > 0;
 	folder_refresh(rn, slot, true);
-	if (slot->launched_pid > 0)
-		return true;
 	wait_give_up(rn, slot);
 	err_init(&slot->refusal);
+}
+
+static bool hand_over(struct runner *rn, struct run_slot *slot, struct err *err)
+{
+	struct err why = { 0 };
+
+	slot->launched_pid = start_process(rn, slot, &why);
+	if (slot->launched_pid > 0) {
+		leave_to_process(rn, slot);
+		return true;
+	}
+	leave_without_driver(rn, slot);
 	return err_set(err, ERR_IO, "Run %s is saved, but kafops can't start its process: %s.",
 		slot->id, why.text);
 }

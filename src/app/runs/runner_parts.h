@@ -267,6 +267,7 @@ void fault_take_outcome(
 	struct runner *rn, struct run_slot *slot, const struct command *cm, const char *refusal);
 /* NULL unless it has lasted, so that another process may take over. */
 const struct process_fault *fault_of_driver(const struct runner *rn, const struct run_slot *slot);
+/* Unlike cluster_broker_is_silent, this also holds if no broker at all is reachable. */
 bool fault_has_unreachable_broker(const struct runner *rn);
 /* Kafka would have dropped a hung broker by now, so the way to the broker is broken. */
 bool fault_has_broken_route(const struct runner *rn);

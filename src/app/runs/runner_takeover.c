@@ -2,7 +2,10 @@
 /* Takes a run from a live process that can't act, if this process can. */
 #include "runner_parts.h"
 
-/* A sentence for the transcript. NULL: the holder keeps its run. */
+/*
+ * A sentence for the transcript. NULL: the holder keeps its run. The last cause needs an order and
+ * this process's connections, so run_entry_allows_takeover doesn't have it.
+ */
 static const char *cause_of_takeover(const struct runner *rn, const struct run_slot *slot)
 {
 	if (slot->holder[0] == '\0' || !slot_is_open(slot))
