@@ -96,8 +96,9 @@ struct run_turn {
 	bool is_leaving;       /* the slot was so when its driver made `cm` */
 	mono_ms waiting_since; /* for the lease */
 	mono_ms sent_at;
-	mono_ms next;    /* no turn begins before */
-	mono_ms settled; /* by then our facts show what other runs did, as far as we can tell */
+	mono_ms renew_at; /* `lease`, during a long request */
+	mono_ms next;     /* no turn begins before */
+	mono_ms settled;  /* by then our facts show what other runs did, as far as we can tell */
 };
 
 struct runner {

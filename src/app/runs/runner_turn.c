@@ -109,12 +109,13 @@ void turn_review_lock(struct runner *rn)
 	if (turn->lease == NULL || turn->stage != TURN_SENDING ||
 		turn->sent_at.ms > runner_after(rn, -HOLD_MS).ms)
 		return;
-	if (fault_of_driver(rn, turn->slot) == NULL) {
+	if (fault_of_driver(rn, turn->slot) != NULL) {
+		gate_stop_because(rn->op->run_gate, "this process can't reach the cluster");
+		lease_release(&turn->lease);
+	} else if (runner_until(rn, turn->renew_at) == 0) {
+		turn->renew_at = runner_after(rn, LEASE_RENEW_MS);
 		lease_renew(turn->lease, NULL);
-		return;
 	}
-	gate_stop_because(rn->op->run_gate, "this process can't reach the cluster");
-	lease_release(&turn->lease);
 }
 
 static void begin_turn(struct runner *rn, struct run_slot *slot)
