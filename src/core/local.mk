@@ -419,9 +419,9 @@ libcore_a_SOURCES = \
 	src/core/run/driver/drive.c \
 	src/core/run/driver/drive.h \
 	src/core/run/driver/driver.c \
+	src/core/run/driver/early_election.c \
 	src/core/run/driver/follow.c \
 	src/core/run/driver/gates.c \
-	src/core/run/driver/handover.c \
 	src/core/run/driver/limits.c \
 	src/core/run/driver/lists.c \
 	src/core/run/driver/load.c \

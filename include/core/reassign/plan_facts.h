@@ -38,7 +38,7 @@ struct plan_facts {
 	bool is_throttle_pending; /* the console will ask for it, so its lack is no finding */
 	bool is_preview;          /* no offsets are read, so a loss that needs them is a warning */
 	bool accepts_loss;        /* of the records that the new brokers delete */
-	bool has_no_handover;     /* --no-elect or --no-wait: each leader sends its copies */
+	bool has_no_early_election; /* --no-elect or --no-wait: each leader sends its copies */
 };
 
 /* What a finding calls a setting. */

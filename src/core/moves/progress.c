@@ -278,11 +278,12 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 		return;
 	double ms_each = 1000.0 / partitions_per_second(ta->cl);
 	uint32_t n_slots = run->settings.plan.parallel;
-	struct bottleneck limit = { .kind = BOTTLENECK_CONTROLLER, .amount = (int64_t)n_waiting };
+	struct bottleneck bottleneck = { .kind = BOTTLENECK_CONTROLLER,
+		.amount = (int64_t)n_waiting };
 
 	if (n_slots > 0 && n_slots * ms_each < ONE_MOVE_LIKELY_MS) {
 		ms_each = (double)ONE_MOVE_LIKELY_MS / n_slots;
-		limit = (struct bottleneck){ .kind = BOTTLENECK_PARALLEL, .amount = n_slots };
+		bottleneck = (struct bottleneck){ .kind = BOTTLENECK_PARALLEL, .amount = n_slots };
 	}
 	if (oldest - newest >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
 		ms_each = (double)(oldest - newest) / (n_recent - 1);
@@ -291,7 +292,7 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 		.likely = { ta->now.ms + time },
 		.latest = { ta->now.ms + time + time / 4 + QUOTA_WINDOW_MS } };
 
-	add_end(ta, eta, limit);
+	add_end(ta, eta, bottleneck);
 }
 
 /* The run copies nothing, and has named what it waits for. */
@@ -454,7 +455,7 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 	const struct inflow *inflow =
 		kind == LANE_SENT ? NULL : inflow_find(ta->all, broker, kind == COPY_BETWEEN_DIRS);
 	int64_t rate = inflow ? inflow_rate(inflow) : -1;
-	struct bottleneck limit = {
+	struct bottleneck bottleneck = {
 		.kind = lane_kinds[kind], .broker = broker, .amount = lane.left
 	};
 	struct eta eta;
@@ -483,7 +484,7 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 			throttle_ahead(
 				&lane, inflow && inflow->n_copies ? inflow->throttle : INT64_MAX)),
 		lane.seen.ms ? moves_wall(ta->all, lane.seen) : ta->now);
-	add_end(ta, eta, limit);
+	add_end(ta, eta, bottleneck);
 	ta->pr.has_all_times &= eta.likely.ms != 0;
 	ta->has_unreachable |= broker_has_stopped_answering(ta->cl, broker);
 }

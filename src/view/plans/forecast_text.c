@@ -413,7 +413,7 @@ static void add_totals(struct writer *wr, const struct forecast *fc, bool shows_
 		add_wrapped(wr, fc->never ? warning : plain, "Time", forecast_time_text(fc, ar));
 	if (fc->even)
 		add_wrapped(wr, plain, "Result", fc->even);
-	/* A run that may end within Kafka's burst has no limit worth naming. */
+	/* A run that may end within Kafka's burst has no bottleneck worth naming. */
 	if (fc->seconds_min > 0 && fc->bottleneck.kind != BOTTLENECK_NONE)
 		add_wrapped(wr, plain, "Limit", bottleneck_text(&fc->bottleneck, ar));
 	add_traffic(wr, fc);

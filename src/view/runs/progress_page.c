@@ -17,7 +17,7 @@
 
 enum { ERRORS_SHOWN = 3, LOG_ROWS_MIN = 3, BAR_MIN = 10, BAR_MAX = 100, END_COLUMNS = 24 };
 enum { MOVE_ROWS_MIN = 4 };
-enum { LIMIT_SECONDS = 11 }; /* a run that ends sooner has no limit worth naming */
+enum { BOTTLENECK_SECONDS = 11 }; /* a run that ends sooner has none worth naming */
 
 /* NULL while the run needs nothing. */
 static const char *next_text(
@@ -239,9 +239,9 @@ static int room_of(const struct view *view)
 	return view->height - (int)(view->n_head + view->page.n_rows) - 2 - LOG_ROWS_MIN;
 }
 
-static void put_limit(struct page *pg, const struct bottleneck *slowest)
+static void put_bottleneck(struct page *pg, const struct bottleneck *slowest)
 {
-	if (slowest->kind == BOTTLENECK_NONE || slowest->seconds < LIMIT_SECONDS)
+	if (slowest->kind == BOTTLENECK_NONE || slowest->seconds < BOTTLENECK_SECONDS)
 		return;
 	page_printf(pg, "", CELL_DIM, "The limit is %s.", bottleneck_text(slowest, pg->text));
 }
@@ -269,7 +269,7 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 			wait_reason = status->wait_reason;
 	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
 	page_text(pg, "", wait_reason, CELL_DIM);
-	put_limit(pg, &pr.bottleneck);
+	put_bottleneck(pg, &pr.bottleneck);
 	run_put_moves(view, own, room_of(view));
 	return lanes;
 }

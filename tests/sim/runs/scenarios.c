@@ -432,7 +432,7 @@ static void targets_end_together(struct world *w)
 		fail(w, "speed: the smaller copy has had too much of the rate");
 }
 
-#define HANDOVER(text, ...) \
+#define EARLY_ELECTION(text, ...) \
 	{ \
 		.claim = text, .layout = leader_drain, .moments = AROUND_ELECTION, \
 		.fault = __VA_ARGS__ \
@@ -650,18 +650,19 @@ const struct scenario scenarios[] = {
 		operator_pauses, spares_retention, .moments = ONCE, .more_rounds = 2 },
 	{ "after a refused election, the old leader sends the copy", leader_drain,
 		elections_are_refused, .check = names_refused_election, .moments = ONCE },
-	HANDOVER("a drain finishes after the new leader dies", successor_dies),
-	HANDOVER("a lost election is sent again", request_is_lost, .check = elects_once_resumed),
-	HANDOVER("an election's lost answer changes no leader twice", answer_is_lost),
-	HANDOVER("a late election stays within the throttle", controller_hangs),
-	HANDOVER("a kill around the election loses no step", process_restarts,
+	EARLY_ELECTION("a drain finishes after the new leader dies", successor_dies),
+	EARLY_ELECTION(
+		"a lost election is sent again", request_is_lost, .check = elects_once_resumed),
+	EARLY_ELECTION("an election's lost answer changes no leader twice", answer_is_lost),
+	EARLY_ELECTION("a late election stays within the throttle", controller_hangs),
+	EARLY_ELECTION("a kill around the election loses no step", process_restarts,
 		.check = elects_once_resumed),
-	HANDOVER("... also if the election is lost", request_is_lost, process_is_killed),
-	HANDOVER("a cancel elects the old leader", operator_cancels_all,
+	EARLY_ELECTION("... also if the election is lost", request_is_lost, process_is_killed),
+	EARLY_ELECTION("a cancel elects the old leader", operator_cancels_all,
 		.check = old_leader_is_back),
-	HANDOVER("... also after a kill", operator_cancels_all, process_is_killed,
+	EARLY_ELECTION("... also after a kill", operator_cancels_all, process_is_killed,
 		old_leader_is_back),
-	HANDOVER("... also if the election is late", request_is_late, operator_cancels_all,
+	EARLY_ELECTION("... also if the election is late", request_is_late, operator_cancels_all,
 		old_leader_is_back),
 	{ "... also another tool's cancel", leader_drain, other_cancels_move,
 		.check = old_leader_is_back, .moments = MOVING },

@@ -177,9 +177,9 @@ CLAIM(a_new_leader_that_is_in_sync_sends_a_large_copy)
 	set("t", 0, "2,4");
 	assert_int_equal(forecast().brokers[1].bytes_out, 100 * MB);
 	assert_contains(joined(plan_finding_lines(check, 1, 80, ar)), "In up to 1 partition,");
-	facts.has_no_handover = true;
+	facts.has_no_early_election = true;
 	assert_int_equal(forecast().brokers[0].bytes_out, 100 * MB);
-	facts.has_no_handover = false;
+	facts.has_no_early_election = false;
 	facts.settings.throttle = 50 * MB;
 	assert_int_equal(forecast().brokers[0].bytes_out, 100 * MB);
 	assert_null(strstr(joined(plan_finding_lines(check, 1, 80, ar)), "In up to"));
@@ -194,12 +194,12 @@ CLAIM(a_given_time_needs_a_lower_throttle_if_the_new_leaders_send)
 	facts.settings = (struct plan_settings){ .within = 142000 };
 	assert_in_range(forecast().throttle, MB, MB + 1);
 	assert_in_range(forecast().seconds_max, 141, 142);
-	facts.has_no_handover = true;
+	facts.has_no_early_election = true;
 	facts.settings.within = 131000;
 	assert_in_range(forecast().throttle, 2 * MB, 2 * MB + 1);
 }
 
-CLAIM(the_forecast_names_what_limits_the_run)
+CLAIM(the_forecast_names_the_bottleneck)
 {
 	set("t", 0, "1,2/d2");
 	assert_contains(forecast_text(), "broker 2, which has 95 MiB to copy between its log dirs");
@@ -470,7 +470,7 @@ UNIT_MAIN()
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),
 		WORLD_TEST(a_new_leader_that_is_in_sync_sends_a_large_copy),
 		WORLD_TEST(a_given_time_needs_a_lower_throttle_if_the_new_leaders_send),
-		WORLD_TEST(the_forecast_names_what_limits_the_run),
+		WORLD_TEST(the_forecast_names_the_bottleneck),
 		WORLD_TEST(empty_partitions_wait_for_the_controller),
 		WORLD_TEST(tiered_partitions_take_turns_for_each_leader_and_target),
 		WORLD_TEST(with_few_slots_the_times_of_large_partitions_add_up),

@@ -59,10 +59,10 @@ struct work {
 	struct copy_traffic *traffic;
 	struct throttle_list leaders, followers; /* of the topic being added */
 	int64_t n_partitions;                    /* that get a new replica, with their weights */
-	int64_t small_under;  /* the throttle that decides which leaders move early */
-	bool has_handover;    /* some leader does */
-	uint32_t *n_tiered;   /* copies, by leader and then by target; NULL: none */
-	uint32_t most_tiered; /* the highest of those counts */
+	int64_t small_under;     /* the throttle that decides which leaders move early */
+	bool has_early_election; /* some leader does */
+	uint32_t *n_tiered;      /* copies, by leader and then by target; NULL: none */
+	uint32_t most_tiered;    /* the highest of those counts */
 };
 
 static double larger(double a, double b)
@@ -161,7 +161,7 @@ static void add_copy(struct lane *lane, const struct log_step *step, double writ
 static int32_t sender_of(
 	const struct work *wk, const struct partition *pt, const struct check_row *row)
 {
-	return row_hands_over(wk->ck, row, wk->small_under) ? row->leader_then : pt->leader;
+	return row_elects_early(wk->ck, row, wk->small_under) ? row->leader_then : pt->leader;
 }
 
 static void add_copies(
@@ -191,7 +191,7 @@ static void add_copies(
 		else if (!is_out_listed)
 			to->has_unlisted = true;
 	}
-	wk->has_handover |= sender != pt->leader;
+	wk->has_early_election |= sender != pt->leader;
 	if (nth > 0)
 		wk->n_partitions += waits_for_polls ? LISTED_WEIGHT : 1;
 	/* Without a leader, any replica may become the source. */
@@ -290,7 +290,7 @@ static void count_traffic(struct work *wk, int64_t small_under)
 	memset(wk->traffic, 0, (cl->n_brokers + 1) * sizeof(*wk->traffic));
 	mem_free(&wk->n_tiered);
 	wk->n_partitions = 0;
-	wk->has_handover = false;
+	wk->has_early_election = false;
 	wk->small_under = small_under;
 	for (size_t at = 0; at < cl->n_brokers; at++)
 		add_broker(wk, at);
@@ -472,9 +472,9 @@ static double slot_seconds_of_moves(const struct work *wk)
 }
 
 /* If all brokers send and receive, they wait for each other. The last copies can miss a burst. */
-static int64_t handover_seconds(const struct work *wk)
+static int64_t early_election_seconds(const struct work *wk)
 {
-	return wk->has_handover ? BURST_SECONDS : 0;
+	return wk->has_early_election ? BURST_SECONDS : 0;
 }
 
 /* Whether the lanes that the throttle limits finish in time. */
@@ -497,7 +497,7 @@ static bool is_fast_enough(const struct work *wk, int64_t throttle, double secon
 static int64_t throttle_within(const struct work *wk, dur_ms within)
 {
 	double given = (double)within / 1000;
-	double margin = (double)(BURST_SECONDS + handover_seconds(wk));
+	double margin = (double)(BURST_SECONDS + early_election_seconds(wk));
 	double left = (given - margin) * 100 / (100 + SLACK_PERCENT) -
 		timing_at(wk, 0).dir_moves.max - slot_seconds_of_moves(wk);
 	int64_t low = THROTTLE_FLOOR, high = RATE_MAX;
@@ -554,7 +554,8 @@ static void count_and_choose(struct work *wk)
 {
 	const struct plan_settings *settings = &wk->ck->fa->settings;
 
-	if (settings->within <= 0 || settings->throttle > 0 || !wk->ck->by_mark[MARK_HANDS_OVER]) {
+	if (settings->within <= 0 || settings->throttle > 0 ||
+		!wk->ck->by_mark[MARK_ELECTS_EARLY]) {
 		count_traffic(wk, settings->throttle);
 		choose_throttle(wk);
 		return;
@@ -684,7 +685,7 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	timing = wk.fc.timetable ? timing_by_timetable(&wk) : timing_at(&wk, wk.fc.throttle);
 	set_times(&wk.fc, &timing);
 	if (wk.fc.seconds_max > 0)
-		wk.fc.seconds_max += handover_seconds(&wk);
+		wk.fc.seconds_max += early_election_seconds(&wk);
 	allow_for_slots(&wk);
 	allow_for_partitions(&wk.fc, cl, wk.n_partitions);
 	allow_for_tiered(&wk.fc, wk.most_tiered);

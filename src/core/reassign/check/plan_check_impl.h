@@ -28,11 +28,11 @@ enum mark {
 	MARK_NO_MIN_ISR, /* min.insync.replicas matters and is unknown */
 	MARK_ADDS,
 	MARK_CHANGES_DIR,
-	MARK_BLOCKED,    /* the move waits for a replica or a leader */
-	MARK_STOPS,      /* the partition is under min ISR during its copy */
-	MARK_MAY_STOP,   /* ... or would be, if min.insync.replicas rose by one */
-	MARK_TIERED,     /* it adds a replica to a topic with remote data */
-	MARK_HANDS_OVER, /* a run can elect the first replica as the copy begins */
+	MARK_BLOCKED,      /* the move waits for a replica or a leader */
+	MARK_STOPS,        /* the partition is under min ISR during its copy */
+	MARK_MAY_STOP,     /* ... or would be, if min.insync.replicas rose by one */
+	MARK_TIERED,       /* it adds a replica to a topic with remote data */
+	MARK_ELECTS_EARLY, /* a run can elect the first replica as the copy begins */
 
 	MARK_LOSES,         /* a new replica or leader deletes records that are kept today */
 	MARK_LEADER_LOSES,  /* ... and it is an existing replica */
@@ -175,7 +175,7 @@ bool diff_keeps_leader(const struct entry_diff *df);
 /* NULL: unknown. */
 const char *diff_final_dir(const struct entry_diff *df, size_t replica);
 /* Under this throttle, the run elects the entry's first replica as the copy begins. */
-bool row_hands_over(const struct plan_check *ck, const struct check_row *row, int64_t throttle);
+bool row_elects_early(const struct plan_check *ck, const struct check_row *row, int64_t throttle);
 /* One allocation. */
 struct check_row *row_new(struct plan_check *ck, size_t at);
 

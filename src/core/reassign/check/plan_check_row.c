@@ -202,7 +202,7 @@ static void add_traffic(struct check_row *row, const struct entry_diff *df)
 }
 
 /* Offsets that the check hasn't read rarely forbid the election. */
-static bool can_hand_over(const struct entry_diff *df)
+static bool can_elect_early(const struct entry_diff *df)
 {
 	int32_t first = df->entry->replicas[0];
 
@@ -216,11 +216,11 @@ static bool can_hand_over(const struct entry_diff *df)
 	return succession_of(&nc) != SUCCESSION_UNSAFE;
 }
 
-bool row_hands_over(const struct plan_check *ck, const struct check_row *row, int64_t throttle)
+bool row_elects_early(const struct plan_check *ck, const struct check_row *row, int64_t throttle)
 {
 	int64_t bytes = 0;
 
-	if (!(row->marks & 1 << MARK_HANDS_OVER) || ck->fa->has_no_handover)
+	if (!(row->marks & 1 << MARK_ELECTS_EARLY) || ck->fa->has_no_early_election)
 		return false;
 	for (size_t i = 0; i < row->n_steps; i++)
 		if (row->steps[i].type == STEP_ADD)
@@ -267,7 +267,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->marks |= is_close_to_outage(&df) << MARK_MAY_STOP;
 	row->marks |= (df.n_added > 0 && topic_has_remote_data(df.cl, df.tp)) << MARK_TIERED;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
-	row->marks |= can_hand_over(&df) << MARK_HANDS_OVER;
+	row->marks |= can_elect_early(&df) << MARK_ELECTS_EARLY;
 	row_add_defaults(row, &df);
 	add_steps(ck, row, &df);
 	return row;

@@ -410,13 +410,13 @@ static void announce_cancel(struct report *rp, const struct plan_check *ck)
 }
 
 /* "Up to", because the throttle and the ISR at that moment decide. */
-static void announce_handovers(struct report *rp, const struct plan_check *ck)
+static void announce_early_elections(struct report *rp, const struct plan_check *ck)
 {
 	const struct plan_settings *settings = &ck->fa->settings;
 	size_t n = 0;
 
-	for (size_t at = 0; ck->by_mark[MARK_HANDS_OVER] && at < ck->n_rows; at++)
-		n += row_hands_over(ck, ck->rows[at], settings->throttle);
+	for (size_t at = 0; ck->by_mark[MARK_ELECTS_EARLY] && at < ck->n_rows; at++)
+		n += row_elects_early(ck, ck->rows[at], settings->throttle);
 	if (n > 0)
 		REPORT(rp, KIND_EARLY_LEADERS, BROKER_NONE, NULL,
 			"In up to %s, kafops moves the leader as the copy begins.",
@@ -444,7 +444,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_traffic_rules(rp, ck);
 	check_within(rp, ck);
 	announce_cancel(rp, ck);
-	announce_handovers(rp, ck);
+	announce_early_elections(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
 		check_owners(rp, ck);

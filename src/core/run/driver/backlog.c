@@ -87,7 +87,7 @@ struct lane_uses lanes_of_task(struct driver *dr, const struct task *task, int64
 	int32_t leader = task->pt ? task->pt->leader : BROKER_NONE;
 	struct lane_uses lanes = lanes_of(dr, task->part, leader, bytes);
 
-	if (task->handover.is_expected && !task->budgeted_under) {
+	if (task->early.is_expected && !task->budgeted_under) {
 		struct broker_memo *successor = drive_broker(dr, task->part->target.replicas[0]);
 
 		dr->lanes[lanes.n++] = (struct lane_use){ .lane = &successor->out };
@@ -139,7 +139,7 @@ int32_t backlog_sender(const struct driver *dr, const struct task *task)
 {
 	if (task->part->state == PART_WAITING)
 		return run_likely_sender(dr->run, task->part, task->pt->leader);
-	return task->handover.is_expected ? task->part->target.replicas[0] : task->pt->leader;
+	return task->early.is_expected ? task->part->target.replicas[0] : task->pt->leader;
 }
 
 static void add_large_work(struct driver *dr, const struct task *task)
@@ -160,7 +160,7 @@ static void add_large_work(struct driver *dr, const struct task *task)
 		work->most_writes = larger(work->most_writes, writes);
 	}
 	if (sender != task->pt->leader && task->pt->leader >= 0)
-		drive_broker(dr, task->pt->leader)->out.work.has_handover = true;
+		drive_broker(dr, task->pt->leader)->out.work.has_early_election = true;
 }
 
 static void add_small(struct driver *dr, const struct task *task, int64_t price)

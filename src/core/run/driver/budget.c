@@ -191,7 +191,7 @@ static int wanted_portion(const struct driver *dr, const struct lane_work *work)
 {
 	if (work->small_bytes == 0)
 		return 0;
-	if (work->large_bytes == 0 && !work->has_handover)
+	if (work->large_bytes == 0 && !work->has_early_election)
 		return TENTHS;
 	if (dr->run->settings.plan.parallel)
 		return 0;

@@ -61,7 +61,7 @@ enum task_need {
 };
 
 /* The election of the target's first replica while the partition moves. */
-struct handover {
+struct early_election {
 	bool is_safe;     /* in this step */
 	bool is_expected; /* so the copies count against both the leader and that replica */
 	bool is_sent;     /* and may have an effect */
@@ -91,7 +91,7 @@ struct task {
 	bool is_outage_noted;
 	mono_ms outage_since;  /* the facts show that the move stops clients */
 	bool has_tried_cancel; /* to end that outage */
-	struct handover handover;
+	struct early_election early;
 	struct dir_task dirs[];
 };
 
@@ -126,8 +126,8 @@ struct gauge {
 /* The copies that remain in a lane, in bytes. Small ones count until they are scheduled. */
 struct lane_work {
 	int64_t large_bytes, small_bytes, largest_small;
-	int64_t most_writes; /* per second, to one large partition */
-	bool has_handover;   /* a large copy passes it until the next leader is elected */
+	int64_t most_writes;     /* per second, to one large partition */
+	bool has_early_election; /* a large copy passes it until the next leader is elected */
 };
 
 /* Limits the copies of a lane that no follower list names. See budget.c. */
@@ -394,16 +394,16 @@ void follow_task(struct driver *dr, struct task *task);
 const char *follow_require(struct task *task, enum task_need need);
 bool follow_wants_election(const struct driver *dr, const struct task *task);
 
-/* handover.c. Sets task->handover, also for a partition that may start. */
-void handover_review(struct driver *dr, struct task *task);
+/* early_election.c. Sets task->early, also for a partition that may start. */
+void early_election_review(struct driver *dr, struct task *task);
 /* While the partition moves. */
-void handover_follow(struct driver *dr, struct task *task);
+void early_election_follow(struct driver *dr, struct task *task);
 /* Call it before the run is saved for the request. */
-void handover_note_request(struct task *task);
-void handover_note_answer(struct task *task, bool may_have_effect);
+void early_election_note_request(struct task *task);
+void early_election_note_answer(struct task *task, bool may_have_effect);
 /* After a cancel has restored the list. True: nothing remains to be done. */
-bool handover_undo(struct driver *dr, struct task *task);
-void handover_add_needs(const struct driver *dr, struct need_list *needs);
+bool early_election_undo(struct driver *dr, struct task *task);
+void early_election_add_needs(const struct driver *dr, struct need_list *needs);
 
 /* dirs.c: the same for its log dirs. True: nothing remains to be done. */
 bool dirs_place(struct driver *dr, struct task *task);

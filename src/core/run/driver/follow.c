@@ -84,7 +84,7 @@ static void follow_moving(struct driver *dr, struct task *task)
 		handle_outage(dr, task);
 	else
 		task->outage_since.ms = 0;
-	handover_follow(dr, task);
+	early_election_follow(dr, task);
 	if (!part->is_cancelling || !follow_require(task, NEED_CANCEL))
 		return;
 	const char *why =
@@ -155,7 +155,7 @@ static void follow_cancelled(struct driver *dr, struct task *task)
 					"The move is cancelled, but the order of the replicas "
 					"isn't restored: %s",
 					task->attempt.error));
-	} else if (dr->run->only_cancels ? dirs_cancel(dr, task) : handover_undo(dr, task)) {
+	} else if (dr->run->only_cancels ? dirs_cancel(dr, task) : early_election_undo(dr, task)) {
 		note_leftovers(dr, part);
 		drive_end(dr, part, PART_CANCELLED, NULL);
 	}
@@ -419,7 +419,7 @@ void follow_task(struct driver *dr, struct task *task)
 	mono_ms odd_since = task->odd_since;
 
 	task->odd_since.ms = 0;
-	handover_review(dr, task);
+	early_election_review(dr, task);
 	if (part_is_at(pt, &part->target))
 		follow_arrived(dr, task);
 	else if (!part->has_arrived && part_heads_for(pt, &part->target))

@@ -127,7 +127,7 @@ void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need
 	drive_enter(dr, fa);
 	if (dr->sizes_from.ms)
 		need_add(needs, (struct need){ .sizes_from = dr->sizes_from });
-	handover_add_needs(dr, needs);
+	early_election_add_needs(dr, needs);
 	if (!behaviour_of(dr->cl)->is_polled)
 		return;
 	for (size_t i = 0; i < dr->n_tasks; i++)

@@ -12,7 +12,7 @@ static void take_partition(struct driver *dr, struct task *task, const struct co
 	if (task->attempt.is_in_doubt)
 		dr->unanswered_at = dr->now;
 	if (task->need == NEED_EARLY_ELECTION)
-		handover_note_answer(task, was_sent);
+		early_election_note_answer(task, was_sent);
 	if (task->need != NEED_START || part->state != PART_SUBMITTED)
 		return;
 	task->answered_at = dr->started_at = dr->now;
@@ -191,7 +191,7 @@ static void add_partition(struct driver *dr, struct command *cm, struct task *ta
 	const struct plan_entry *to = task->need == NEED_ORDER ? &part->original : &part->target;
 
 	if (task->need == NEED_EARLY_ELECTION)
-		handover_note_request(task);
+		early_election_note_request(task);
 	if (is_election(task->need))
 		command_add_election(cm, dr->cl, to->topic, to->partition);
 	else

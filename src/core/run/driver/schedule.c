@@ -84,7 +84,7 @@ static void add_shares(const struct driver *dr, struct rate_shares *sh, const st
 
 	if (task->pt && task->pt->leader >= 0)
 		copy.leader = cluster_broker_place(cl, task->pt->leader);
-	copy.has_successor = task->handover.is_expected &&
+	copy.has_successor = task->early.is_expected &&
 		cluster_broker_alive(cl, task->part->target.replicas[0]) == KNOW_PRESENT;
 	if (copy.has_successor)
 		copy.successor = cluster_broker_place(cl, task->part->target.replicas[0]);
@@ -273,7 +273,7 @@ static size_t gather_large(struct part_choice *ch, struct candidate *found, size
 		if (!drive_is_queued(dr, part) || awaits_fetcher(ch, part) ||
 			!make_candidate(ch, part, ca))
 			continue;
-		handover_review(dr, ca->task);
+		early_election_review(dr, ca->task);
 		struct lane_uses lanes = lanes_of(dr, part, backlog_sender(dr, ca->task), 0);
 
 		ca->lane_bytes = lanes_most_bytes(&lanes);

@@ -24,7 +24,7 @@ static enum succession judge(struct driver *dr, struct task *task, int32_t broke
 		return verdict;
 	if (since.ms && drive_is_past(dr, since, OFFSETS_MS))
 		return SUCCESSION_UNSAFE;
-	task->handover.needs_offsets = true;
+	task->early.needs_offsets = true;
 	return verdict;
 }
 
@@ -51,39 +51,39 @@ static bool is_wanted(const struct driver *dr, const struct task *task)
 		!is_small(dr, task);
 }
 
-void handover_review(struct driver *dr, struct task *task)
+void early_election_review(struct driver *dr, struct task *task)
 {
-	struct handover *ho = &task->handover;
+	struct early_election *early = &task->early;
 	int32_t first = task->part->target.replicas[0];
 	enum succession verdict = SUCCESSION_UNSAFE;
-	bool had_need = ho->needs_offsets;
+	bool had_need = early->needs_offsets;
 
-	ho->needs_offsets = false;
+	early->needs_offsets = false;
 	/* If the leader changes again, the next election waits for the end of the move. */
 	if (task->pt->leader == first)
-		ho->is_over = true;
-	if (!ho->is_over && is_wanted(dr, task))
+		early->is_over = true;
+	if (!early->is_over && is_wanted(dr, task))
 		verdict = judge(dr, task, first, task->added_at);
 	/* The next round would forget the offsets, and the partition may not have started yet. */
 	if (verdict == SUCCESSION_SAFE && had_need)
-		ho->needs_offsets = true;
-	ho->is_safe = verdict == SUCCESSION_SAFE;
-	ho->is_expected = !ho->is_over && (verdict != SUCCESSION_UNSAFE || ho->is_sent);
-	if (!ho->is_expected)
-		ho->unexpected_at = dr->now;
+		early->needs_offsets = true;
+	early->is_safe = verdict == SUCCESSION_SAFE;
+	early->is_expected = !early->is_over && (verdict != SUCCESSION_UNSAFE || early->is_sent);
+	if (!early->is_expected)
+		early->unexpected_at = dr->now;
 }
 
 /* A start waits for its rates. A resumed run, or a replica that is safe only now, waits here. */
 static bool rates_allow(const struct driver *dr, const struct task *task)
 {
-	mono_ms since = mono_latest(task->handover.unexpected_at, dr->began_at);
+	mono_ms since = mono_latest(task->early.unexpected_at, dr->began_at);
 
 	return since.ms < task->added_at.ms || since.ms < dr->rates_in_force_at.ms;
 }
 
-void handover_follow(struct driver *dr, struct task *task)
+void early_election_follow(struct driver *dr, struct task *task)
 {
-	if (!task->handover.is_safe || task->part->is_cancelling || dr->run->mode == RUN_PAUSED)
+	if (!task->early.is_safe || task->part->is_cancelling || dr->run->mode == RUN_PAUSED)
 		return;
 	if (!rates_allow(dr, task) || !follow_require(task, NEED_EARLY_ELECTION))
 		return;
@@ -92,25 +92,25 @@ void handover_follow(struct driver *dr, struct task *task)
 			"Broker %d goes on sending the copy, because the election failed: %s",
 			task->pt->leader, task->attempt.error));
 	task->need = NEED_NOTHING;
-	task->handover.is_over = true;
+	task->early.is_over = true;
 }
 
-void handover_note_request(struct task *task)
+void early_election_note_request(struct task *task)
 {
 	if (task->pt->leader == task->part->original.replicas[0])
 		task->part->has_moved_leader = true;
 }
 
-void handover_note_answer(struct task *task, bool may_have_effect)
+void early_election_note_answer(struct task *task, bool may_have_effect)
 {
-	task->handover.is_sent |= may_have_effect;
-	task->part->has_moved_leader &= task->handover.is_sent;
+	task->early.is_sent |= may_have_effect;
+	task->part->has_moved_leader &= task->early.is_sent;
 }
 
 /* Why the old leader can't be elected. NULL: the run goes on trying. */
 static const char *try_undo(struct driver *dr, struct task *task)
 {
-	mono_ms since = task->handover.undo_since;
+	mono_ms since = task->early.undo_since;
 	int32_t old_leader = task->part->original.replicas[0];
 	enum succession verdict = judge(dr, task, old_leader, since);
 
@@ -126,14 +126,14 @@ static const char *try_undo(struct driver *dr, struct task *task)
 	return NULL;
 }
 
-bool handover_undo(struct driver *dr, struct task *task)
+bool early_election_undo(struct driver *dr, struct task *task)
 {
 	struct run_part *part = task->part;
 
 	if (!part->has_moved_leader || task->pt->leader != part->target.replicas[0])
 		return true;
-	if (!task->handover.undo_since.ms)
-		task->handover.undo_since = dr->now;
+	if (!task->early.undo_since.ms)
+		task->early.undo_since = dr->now;
 	const char *why = try_undo(dr, task);
 
 	if (!why)
@@ -145,7 +145,7 @@ bool handover_undo(struct driver *dr, struct task *task)
 	return true;
 }
 
-void handover_add_needs(const struct driver *dr, struct need_list *needs)
+void early_election_add_needs(const struct driver *dr, struct need_list *needs)
 {
 	const char **topics = mem_array(dr->n_tasks + 1, sizeof(*topics));
 	struct need need = { .facts = NEED_OVERRIDES | NEED_NEWCOMERS,
@@ -157,9 +157,9 @@ void handover_add_needs(const struct driver *dr, struct need_list *needs)
 		const struct task *task = dr->tasks[i];
 		const struct run_part *part = task->part;
 		const struct plan_entry *list =
-			task->handover.undo_since.ms ? &part->original : &part->target;
+			task->early.undo_since.ms ? &part->original : &part->target;
 
-		if (!task->handover.needs_offsets)
+		if (!task->early.needs_offsets)
 			continue;
 		topics[need.n_topics++] = list->topic;
 		need.newcomers.v[need.newcomers.n++] = (struct poll_subject){ .topic = list->topic,
