@@ -16,10 +16,10 @@ struct bottleneck {
 	} kind;
 	int32_t broker; /* of the first three kinds */
 	int64_t amount; /* its bytes, or the value of --parallel, or the number of partitions */
-	double seconds; /* only to compare */
+	double seconds; /* a rough time, which isn't shown */
 };
 
-/* Keeps the earlier one, unless the other takes clearly longer. */
+/* Replaces `slowest` only if `other` takes clearly longer. */
 static inline void bottleneck_consider(struct bottleneck *slowest, struct bottleneck other)
 {
 	if (other.seconds > slowest->seconds * 1.01)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Has the conditions of core/change/commands/elect_leaders.c, but each warning forbids. */
+/* Checks an election as core/change/commands/elect_leaders.c does, but a warning forbids it too. */
 #include "core/removal/succession.h"
 
 #include "core/cluster/health.h"

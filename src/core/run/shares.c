@@ -11,10 +11,12 @@
 /* The last fetch of each quota window may exceed the rate. Kafka itself keeps about 1 s below it.
  */
 enum { FETCH_SECONDS = 2 };
-/* Coarse, because each change rewrites rates. At the least weight, a copy still outruns its writes.
+/*
+ * A target's weight follows its backlog in few steps, because each change rewrites rates. At the
+ * least weight, a copy is still faster than its producers.
  */
 enum { WEIGHT_MOST = 4, WEIGHT_LEAST = 2 };
-/* Each round hands out what the last one has left of the senders' limits. */
+/* Each round divides the part of the senders' limits that is still unused. */
 enum { ROUNDS = 4 };
 
 void shares_init(struct rate_shares *sh, size_t n_brokers, int64_t throttle, bool is_final)

@@ -348,7 +348,7 @@ static void old_leader_sends(struct world *w)
 static void names_refused_election(struct world *w)
 {
 	old_leader_sends(w);
-	if (count_notes(w->processes, "orders:0: Broker 1 goes on sending") != 1)
+	if (count_notes(w->processes, "orders:0: Broker 1 still sends") != 1)
 		fail(w, "result: the run doesn't name the refused election once");
 }
 

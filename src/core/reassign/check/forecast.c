@@ -60,7 +60,7 @@ struct work {
 	struct throttle_list leaders, followers; /* of the topic being added */
 	int64_t n_partitions;                    /* that get a new replica, with their weights */
 	int64_t small_under;     /* the throttle that decides which leaders move early */
-	bool has_early_election; /* some leader does */
+	bool has_early_election; /* at least one leader moves early */
 	uint32_t *n_tiered;      /* copies, by leader and then by target; NULL: none */
 	uint32_t most_tiered;    /* the highest of those counts */
 };
@@ -547,8 +547,9 @@ static void choose_throttle(struct work *wk)
 }
 
 /*
- * For --within, the throttle and the senders depend on each other. Without any early leader, the
- * throttle is at its highest. A partition that is large under it is large under a lower one too.
+ * For --within, the throttle and the senders depend on each other. The first count has no early
+ * election, which gives the highest throttle. A partition that is large under that throttle is
+ * large under a lower throttle too.
  */
 static void count_and_choose(struct work *wk)
 {

@@ -127,7 +127,7 @@ struct gauge {
 struct lane_work {
 	int64_t large_bytes, small_bytes, largest_small;
 	int64_t most_writes;     /* per second, to one large partition */
-	bool has_early_election; /* a large copy passes it until the next leader is elected */
+	bool has_early_election; /* a large copy uses the lane until its early election */
 };
 
 /* Limits the copies of a lane that no follower list names. See budget.c. */

@@ -88,8 +88,7 @@ void early_election_follow(struct driver *dr, struct task *task)
 	if (!rates_allow(dr, task) || !follow_require(task, NEED_EARLY_ELECTION))
 		return;
 	drive_note_part(dr, task->part, SEVERITY_WARNING,
-		drive_text(dr,
-			"Broker %d goes on sending the copy, because the election failed: %s",
+		drive_text(dr, "Broker %d still sends the copy, because the election failed: %s",
 			task->pt->leader, task->attempt.error));
 	task->need = NEED_NOTHING;
 	task->early.is_over = true;
@@ -107,7 +106,7 @@ void early_election_note_answer(struct task *task, bool may_have_effect)
 	task->part->has_moved_leader &= task->early.is_sent;
 }
 
-/* Why the old leader can't be elected. NULL: the run goes on trying. */
+/* Why the old leader can't be elected. NULL: the run still tries. */
 static const char *try_undo(struct driver *dr, struct task *task)
 {
 	mono_ms since = task->early.undo_since;
@@ -140,7 +139,7 @@ bool early_election_undo(struct driver *dr, struct task *task)
 		return false;
 	task->need = NEED_NOTHING;
 	drive_note_part(dr, part, SEVERITY_WARNING,
-		drive_text(dr, "After the cancel, broker %d leads in place of broker %d. %s",
+		drive_text(dr, "After the cancel, broker %d leads instead of broker %d. %s",
 			task->pt->leader, part->original.replicas[0], why));
 	return true;
 }
