@@ -75,6 +75,13 @@ poll has_new_driver "$second"
 # ---- the driver is suspended ----
 third=$(run_processes)
 kill -STOP "$third"
+lock=$(echo runs/*/*.json.d/lock)
+cp "$lock" lock.saved
+sed '2s/^2/ /' lock.saved >"$lock" # release 1.2 writes no version
+as bob reassign --resume drain >answer.log 2>&1
+ok 'a dry run refuses to resume a stalled driver of release 1.2' grep -q 'is stalled.*kill -CONT' answer.log
+is '... and so does --execute' "$(steer bob --resume drain) $(grep -c 'is stalled.*kill -CONT' answer.log)" '3 1'
+cat lock.saved >"$lock"
 console_start XDG_STATE_HOME="$scratch/cid" --operate --bootstrap-server "$address" "${team[@]}"
 keys 7
 wait_text STALLED
