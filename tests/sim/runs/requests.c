@@ -21,6 +21,7 @@ struct flight {
 	bool has_arrived;
 	int32_t queued_epoch; /* of the controller in whose queue it waits; 0: none */
 	bool is_abandoned;    /* by a killed process; the broker still executes it */
+	bool is_overtaken;    /* by a config request that was sent after it was abandoned */
 	struct wire_results results;
 };
 
@@ -171,7 +172,7 @@ static void arrive(struct world *w, struct flight *fl)
 	if (fl->fate == REQUEST_LOST || !w->brokers[fl->broker].is_running ||
 		is_late_across_clock_jump(w, fl))
 		return;
-	if (fl->rq.api == REQUEST_ALTER_CONFIGS && fl->fate == REQUEST_LATE && fl->is_abandoned)
+	if (fl->rq.api == REQUEST_ALTER_CONFIGS && fl->fate == REQUEST_LATE && fl->is_overtaken)
 		check_excuse(fl->pr); /* a known limit, see ../README */
 	fl->results.v = arena_alloc(w->ar, fl->rq.n * sizeof(*fl->results.v));
 	for (size_t i = 0; i < fl->rq.n; i++) {
@@ -306,6 +307,8 @@ bool request_send(void *process, const struct request *rq, struct err *err)
 		check_sent(pr, rq, &items[i]);
 		world_reach(w, pr, moment_of(rq, &items[i]));
 	}
+	for (size_t i = 0; rq->api == REQUEST_ALTER_CONFIGS && i < w->n_flights; i++)
+		w->flights[i].is_overtaken |= w->flights[i].is_abandoned;
 	fl.rq.items = items;
 	fl.skew = w->skew;
 	*array_push(w->flights, w->n_flights, w->cap_flights) = fl;
