@@ -304,12 +304,10 @@ static void check_restored(
 static bool second_run_has_listed_copy(struct world *w, int32_t id)
 {
 	EACH_PART (w, pt) {
-		const char *list = pt->topic->config_before[THROTTLE_FOLLOWER_LIST];
+		const char *list = pt->topic->preset_list;
 		unsigned added = replicas_mask(&pt->target) & ~replicas_mask(&pt->original);
 		bool is_listed = list && strstr(list, arena_printf(w->ar, "%d:%d", pt->id, id));
 
-		if (!pt->replicas.n) /* the deletion has taken the list with it */
-			is_listed = true;
 		if (pt->owner == &w->processes[1] && is_listed && (added & BIT(id)))
 			return true;
 	}

@@ -220,7 +220,7 @@ static void try_to_delete(struct world *w, struct sim_topic *tp)
 			pt->leader = 0;
 			publish_state(w, pt);
 		}
-	*tp = (struct sim_topic){ .name = tp->name };
+	*tp = (struct sim_topic){ .name = tp->name, .preset_list = tp->preset_list };
 	publish_topic(w, tp);
 }
 

@@ -80,6 +80,7 @@ static void preset_list(struct world *w, int topic, const char *list)
 {
 	w->topics[topic].config[THROTTLE_FOLLOWER_LIST] = list;
 	w->topics[topic].config_before[THROTTLE_FOLLOWER_LIST] = list;
+	w->topics[topic].preset_list = list;
 	trace(w, "%s has the follower list \"%s\"", w->topics[topic].name, list);
 }
 

@@ -43,8 +43,9 @@ struct sim_topic {
 	const char *config[THROTTLE_SETTINGS], *config_before[THROTTLE_SETTINGS];
 	int32_t n_parts; /* 0: the topic doesn't exist */
 	bool is_deleting;
-	bool is_born_with_list; /* which no notification has announced */
-	bool is_locked;         /* the controller may not write its node */
+	bool is_born_with_list;  /* which no notification has announced */
+	bool is_locked;          /* the controller may not write its node */
+	const char *preset_list; /* of followers; stays known after a deletion */
 };
 
 struct sim_part {
