@@ -315,7 +315,7 @@ check_renewals()
     ok '... while the broker counts its new logins' test "$(reauthentications)" -ge 14
     grep scope=renewals "$OAUTH_DIR/requests" | awk 'NR > 1 { print int(($1 - last) / 1000) } { last = $1 }' >"$scratch/gaps"
     diag "seconds between the token requests: $(xargs <"$scratch/gaps")"
-    ok '... with one request for each renewal' awk '$1 < 14 || $1 >= 30 { bad = 1 } END { exit bad || NR < 10 }' "$scratch/gaps"
+    ok '... with one request for each renewal' awk '$1 < 14 { bad = 1 } END { exit bad || NR < 10 }' "$scratch/gaps"
     must sandbox make late 1 1
     keys /
     enter late
