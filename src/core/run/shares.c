@@ -157,6 +157,14 @@ static void fit_rates(struct rate_shares *sh)
 				(double)sh->limits[i].in);
 }
 
+/* The small term absorbs the rounding of the sums. As a double, INT64_MAX is one too large. */
+static int64_t whole_rate(double rate)
+{
+	if (rate >= (double)INT64_MAX)
+		return INT64_MAX;
+	return MAX((int64_t)(rate + 0.001), 1);
+}
+
 void shares_divide_rate(struct rate_shares *sh)
 {
 	int n_rounds = sh->is_final ? 1 : ROUNDS;
@@ -168,10 +176,9 @@ void shares_divide_rate(struct rate_shares *sh)
 	start_by_backlog(sh);
 	for (int i = 0; i < n_rounds; i++)
 		fit_rates(sh);
-	/* The small term absorbs the rounding of the sums. */
 	for (struct broker_share *br = sh->brokers; br < sh->brokers + sh->n_brokers; br++)
 		if (br->n_in > 0)
-			br->rate = MAX((int64_t)(br->exact_rate + 0.001), 1);
+			br->rate = whole_rate(br->exact_rate);
 }
 
 /* A target may always have one copy. But one leader can't feed any number of such targets. */

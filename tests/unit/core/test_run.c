@@ -147,6 +147,13 @@ static void only_targets_of_one_leader_share_its_rate(void **state)
 	assert_int_equal(sh.brokers[0].rate, 0);
 }
 
+static void the_largest_throttle_does_not_overflow(void **state)
+{
+	sh.limits[0].out = sh.limits[5].in = INT64_MAX;
+	copy(0, 5);
+	assert_true(sh.brokers[5].rate == INT64_MAX);
+}
+
 static void many_leaders_allow_the_whole_rate_unless_it_is_final(void **state)
 {
 	for (size_t i = 0; i < 9; i++)
@@ -869,6 +876,7 @@ UNIT_MAIN()
 		TEST(a_plan_is_not_called_a_damaged_run),
 		TEST(damage_is_named),
 		TEST(only_targets_of_one_leader_share_its_rate),
+		TEST(the_largest_throttle_does_not_overflow),
 		TEST(many_leaders_allow_the_whole_rate_unless_it_is_final),
 		TEST(a_copy_that_may_end_unseen_leaves_its_share_to_the_other_leaders),
 		TEST(a_copy_counts_against_its_leader_and_the_next_one),
