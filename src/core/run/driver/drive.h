@@ -400,7 +400,7 @@ void early_election_review(struct driver *dr, struct task *task);
 void early_election_follow(struct driver *dr, struct task *task);
 /* Call it before the run is saved for the request. */
 void early_election_note_request(struct task *task);
-void early_election_note_answer(struct task *task, bool may_have_effect);
+void early_election_note_answer(struct driver *dr, struct task *task, bool may_have_effect);
 /* After a cancel has restored the list. True: nothing remains to be done. */
 bool early_election_undo(struct driver *dr, struct task *task);
 void early_election_add_needs(const struct driver *dr, struct need_list *needs);

@@ -100,10 +100,20 @@ void early_election_note_request(struct task *task)
 		task->part->has_moved_leader = true;
 }
 
-void early_election_note_answer(struct task *task, bool may_have_effect)
+void early_election_note_answer(struct driver *dr, struct task *task, bool may_have_effect)
 {
+	if (task->attempt.is_in_doubt && !task->early.is_sent)
+		drive_note_part(dr, task->part, SEVERITY_WARNING,
+			"The early election got no answer. The copy goes on, and kafops retries.");
 	task->early.is_sent |= may_have_effect;
 	task->part->has_moved_leader &= task->early.is_sent;
+}
+
+static bool has_sizes_from(const struct driver *dr, int32_t broker, mono_ms since)
+{
+	const struct broker *br = cluster_broker_find(dr->cl, broker);
+
+	return br && br->disks_asked.ms >= since.ms;
 }
 
 /* Why the old leader can't be elected. NULL: the run still tries. */
@@ -112,35 +122,54 @@ static const char *try_undo(struct driver *dr, struct task *task)
 	mono_ms since = task->early.undo_since;
 	int32_t old_leader = task->part->original.replicas[0];
 	enum succession verdict = judge(dr, task, old_leader, since);
+	bool is_recent = has_sizes_from(dr, old_leader, since) &&
+		has_sizes_from(dr, task->pt->leader, since);
 
 	if (!ids_has(task->pt->isr, task->pt->n_isr, old_leader))
-		return "The old leader is not in sync.";
+		return "The old leader is not in sync. When it is, run kafops elect.";
 	/* A resumed run may still lack a fact. */
 	if (verdict == SUCCESSION_UNSAFE && drive_is_past(dr, since, SETTLE_MS))
 		return "An election may not be safe. Check it with kafops elect.";
 	if (drive_is_past(dr, since, PATIENCE_MS))
 		return "The election has had no effect. Try it with kafops elect.";
-	if (verdict == SUCCESSION_SAFE && follow_require(task, NEED_ELECTION))
+	if (verdict == SUCCESSION_SAFE && is_recent && follow_require(task, NEED_ELECTION))
 		return drive_text(dr, "The election failed: %s", task->attempt.error);
 	return NULL;
 }
 
+/* The partition's error also reaches a cancel that was given in another process. */
+static void keep_new_leader(struct driver *dr, struct task *task, const char *text)
+{
+	task->need = NEED_NOTHING;
+	drive_note_part(dr, task->part, SEVERITY_WARNING, text);
+	if (!task->part->error)
+		task->part->error = arena_strdup(dr->run->ar, text);
+}
+
 bool early_election_undo(struct driver *dr, struct task *task)
 {
-	struct run_part *part = task->part;
+	const struct run_part *part = task->part;
+	int32_t leader = task->pt->leader, preferred = part->original.replicas[0];
 
-	if (!part->has_moved_leader || task->pt->leader != part->target.replicas[0])
+	if (!task->early.is_sent || leader != part->target.replicas[0] || leader == preferred)
 		return true;
+	if (!part->has_moved_leader) {
+		keep_new_leader(dr, task,
+			drive_text(dr,
+				"After the cancel, broker %d leads. The old leader wasn't the "
+				"preferred one, so Kafka can't elect it again.",
+				leader));
+		return true;
+	}
 	if (!task->early.undo_since.ms)
 		task->early.undo_since = dr->now;
 	const char *why = try_undo(dr, task);
 
 	if (!why)
 		return false;
-	task->need = NEED_NOTHING;
-	drive_note_part(dr, part, SEVERITY_WARNING,
-		drive_text(dr, "After the cancel, broker %d leads instead of broker %d. %s",
-			task->pt->leader, part->original.replicas[0], why));
+	keep_new_leader(dr, task,
+		drive_text(dr, "After the cancel, broker %d leads instead of broker %d. %s", leader,
+			preferred, why));
 	return true;
 }
 

@@ -12,7 +12,7 @@ static void take_partition(struct driver *dr, struct task *task, const struct co
 	if (task->attempt.is_in_doubt)
 		dr->unanswered_at = dr->now;
 	if (task->need == NEED_EARLY_ELECTION)
-		early_election_note_answer(task, was_sent);
+		early_election_note_answer(dr, task, was_sent);
 	if (task->need != NEED_START || part->state != PART_SUBMITTED)
 		return;
 	task->answered_at = dr->started_at = dr->now;
