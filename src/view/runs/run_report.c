@@ -293,11 +293,10 @@ static void put_measured(struct run_reporter *rp)
 
 		if (run_rate_mean(rate) < 0)
 			continue;
-		put(rp, "", "broker %d%s: mean %s/s, peak %s/s, %sthrottle %s/s%s", rate->broker,
+		put(rp, "", "broker %d%s: %s, %sthrottle %s/s%s", rate->broker,
 			rate->setting == THROTTLE_DIR_RATE ? ", log dirs" : "",
-			UNITS_BYTES(run_rate_mean(rate)), UNITS_BYTES(run_rate_peak(rate)),
-			has_changed ? "last " : "", UNITS_BYTES(rate->throttle),
-			has_changed && rate->excess ? "" : verdict);
+			run_measured_text(rp->run, rate, rp->ar), has_changed ? "last " : "",
+			UNITS_BYTES(rate->throttle), has_changed && rate->excess ? "" : verdict);
 		if (has_changed && rate->excess) /* this text has the throttle of that time */
 			put(rp, "", "(exceeded) %s", rate->excess);
 		if (!rate->excess && rate->throttle < THROTTLE_FLOOR)

@@ -66,6 +66,7 @@ static const char *result_text(const struct run *run, const struct cluster *cl, 
 struct moved {
 	int64_t bytes;
 	bool is_whole;
+	int64_t unfinished; /* the bytes that the other partitions have copied */
 };
 
 static struct moved moved_by(const struct run *run)
@@ -73,8 +74,10 @@ static struct moved moved_by(const struct run *run)
 	struct moved moved = { .is_whole = true };
 
 	for (size_t i = 0; i < run->n_parts; i++) {
-		if (run->parts[i].state != PART_DONE)
+		if (run->parts[i].state != PART_DONE) {
+			moved.unfinished = disk_bytes_plus(moved.unfinished, run->parts[i].copied);
 			continue;
+		}
 		moved.is_whole &= run->parts[i].bytes >= 0;
 		moved.bytes = disk_bytes_plus(moved.bytes, run->parts[i].bytes);
 	}
@@ -98,6 +101,9 @@ static const char *moved_text(const struct run *run, struct arena *ar)
 	if (moved.bytes > 0)
 		size = arena_printf(ar, "%s%s as sized at the start",
 			moved.is_whole ? "" : "at least ", UNITS_BYTES(moved.bytes));
+	else if (moved.unfinished > 0) /* explains the rates in the next line */
+		size = arena_printf(ar, "%s; unfinished copies reached %s", size,
+			UNITS_BYTES(moved.unfinished));
 	if (plan_is_paced(&run->settings.plan))
 		return arena_printf(ar, "%s; throttle by %s, last %s", size,
 			!run->settings.plan.give_way           ? "the hour"
@@ -106,6 +112,17 @@ static const char *moved_text(const struct run *run, struct arena *ar)
 			run_throttle_text(run, ar));
 	return arena_printf(ar, "%s; %sthrottle %s", size,
 		run_has_changed_throttle(run) ? "last " : "", run_throttle_text(run, ar));
+}
+
+/* Sizes are seconds apart, so they can miss the rate of a throttle that lasted only briefly. */
+const char *run_measured_text(const struct run *run, const struct run_rate *rate, struct arena *ar)
+{
+	int64_t mean = run_rate_mean(rate);
+
+	if (rate->peak < mean || rate->peak == 0)
+		return arena_printf(ar, "mean %s/s", UNITS_BYTES(mean));
+	return arena_printf(ar, "mean %s/s, peak %s%s/s", UNITS_BYTES(mean),
+		run_has_changed_throttle(run) ? "at least " : "", UNITS_BYTES(rate->peak));
 }
 
 /* NULL if the run has measured none. It measures only throttled copies. */
@@ -132,9 +149,8 @@ static const char *rates_text(const struct run *run, struct arena *ar)
 		overall = arena_printf(ar, "%s%s/s overall",
 			moved.is_whole && !run->unwatched ? "" : "at least ", UNITS_BYTES(mean));
 	if (fastest)
-		broker = arena_printf(ar, "fastest broker %d: mean %s/s, peak %s/s%s",
-			fastest->broker, UNITS_BYTES(run_rate_mean(fastest)),
-			UNITS_BYTES(run_rate_peak(fastest)),
+		broker = arena_printf(ar, "fastest broker %d: %s%s", fastest->broker,
+			run_measured_text(run, fastest, ar),
 			run_has_changed_throttle(run) ? " while throttled" : "");
 	if (overall && broker)
 		return arena_printf(ar, "%s; %s", overall, broker);

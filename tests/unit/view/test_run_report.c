@@ -387,9 +387,43 @@ static void the_timeline_does_not_repeat_the_table_of_rates(void **state)
 	assert_true(reports("(UTC)\n  00:00:00 Broker 2: rate is 9.\n"));
 }
 
+static void the_mean_is_not_reported_as_a_peak(void **state)
+{
+	*array_push(run->rates, run->n_rates, run->cap_rates) =
+		(struct run_rate){ 3, THROTTLE_FOLLOWER_RATE, .throttle = 10 << 20,
+			.copied = 36 << 20, .copy_ms = 36000, .peak = 279536 };
+	assert_true(reports("fastest broker 3: mean 1.0 MiB/s\n"));
+	assert_false(reports("peak"));
+}
+
+static void the_peak_of_a_changed_throttle_is_a_lower_bound(void **state)
+{
+	*array_push(run->rates, run->n_rates, run->cap_rates) =
+		(struct run_rate){ 3, THROTTLE_FOLLOWER_RATE, .throttle = 10 << 20,
+			.copied = 36 << 20, .copy_ms = 36000, .peak = 2 << 20 };
+	run_note(run, run->started_at, SEVERITY_INFO, "The throttle is now 10 MiB/s.")->kind =
+		NOTE_THROTTLE;
+	assert_true(reports("fastest broker 3: mean 1.0 MiB/s, peak at least 2.0 MiB/s"));
+	assert_true(reports("  broker 3: mean 1.0 MiB/s, peak at least 2.0 MiB/s"));
+}
+
+static void a_run_that_moved_nothing_reports_what_it_had_copied(void **state)
+{
+	end_parts(0, PART_CANCELLED);
+	assert_true(reports("Moved      no data; throttle"));
+	run->parts[0].copied = run->parts[1].copied = 512;
+	assert_true(reports("Moved      no data; unfinished copies reached 1.0 KiB; throttle"));
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			the_mean_is_not_reported_as_a_peak, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_peak_of_a_changed_throttle_is_a_lower_bound, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_run_that_moved_nothing_reports_what_it_had_copied, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			the_timeline_has_no_line_for_a_request, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
