@@ -96,7 +96,7 @@ struct move {
 	struct copy *copies;
 	size_t n_copies;
 	int32_t last_leader; /* that kafops saw; BROKER_NONE: none */
-	uint64_t round; /* the last one that found the move */
+	uint64_t round;      /* the last one that found the move */
 	struct anchor {
 		wall_ms given,
 			at; /* a time from the cluster, and where it is on the present clock */
@@ -122,6 +122,8 @@ dur_ms moves_wait(const struct moves *all, mono_ms mono);
 const struct move *moves_at(const struct moves *all, size_t i);
 const struct move *moves_find(const struct moves *all, const char *key);
 const struct move_totals *moves_totals(const struct moves *all);
+/* The size of the move's copy on this broker, as the move's progress counts it; -1: unknown. */
+int64_t move_copy_size(const struct move *mv, int32_t broker);
 /* A moment, on the wall clock as it is set now. */
 wall_ms moves_wall(const struct moves *all, mono_ms at);
 

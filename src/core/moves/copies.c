@@ -49,6 +49,13 @@ struct copy *copy_on(const struct move *mv, int32_t broker)
 	return NULL;
 }
 
+int64_t move_copy_size(const struct move *mv, int32_t broker)
+{
+	const struct copy *copy = copy_on(mv, broker);
+
+	return copy ? copy->size : -1;
+}
+
 /* The first report of a future replica already has its first burst. */
 static void note_beginning(struct moves *all, const struct broker *br, struct copy *copy)
 {

@@ -199,6 +199,27 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 }
 
 /*
+ * A driver in another process reads the sizes at other times. Its bytes would contradict those of
+ * the moves, so they count only where this process can't follow the copies.
+ */
+static int64_t bytes_copied(
+	const struct tally *ta, const struct run_entry *entry, const struct run_part *part)
+{
+	bool is_followed =
+		!entry->status && part->state != PART_WAITING && will_copy(entry->run, part);
+
+	for (size_t i = 0; is_followed && i < part->target.n_replicas; i++)
+		if (part_copy_kind(part, i) != COPY_NONE)
+			is_followed = broker_reports_sizes(ta->cl, part->target.replicas[i]);
+	if (!is_followed)
+		return part_bytes_copied(part, ta->cl);
+	struct run_part unsaved = *part;
+
+	unsaved.copied = 0;
+	return part_bytes_copied(&unsaved, ta->cl);
+}
+
+/*
  * A partition counts at most its planned bytes, so that the sum doesn't fall when it is done.
  * Returns the most that one of its copies has left.
  */
@@ -206,7 +227,7 @@ static int64_t add_part(
 	struct tally *ta, const struct run_entry *entry, const struct run_part *part)
 {
 	int64_t n = (int64_t)part_count_copies(part), planned = disk_bytes_plus(0, part->bytes);
-	int64_t done = part_bytes_copied(part, ta->cl), seen = 0, most = 0;
+	int64_t done = bytes_copied(ta, entry, part), seen = 0, most = 0;
 
 	for (size_t i = 0; part->state != PART_DONE && i < part->target.n_replicas; i++) {
 		if (part_copy_kind(part, i) == COPY_NONE)

@@ -7,11 +7,21 @@
 
 enum { BAR_COLUMNS = 34, HOSTS_FROM = 70 };
 
+/* A move can be a second behind the last report, and its page must have one size for a copy. */
+static const char *size_text(const struct view *view, const struct move *mv, int32_t id)
+{
+	const struct disk_replica *re =
+		cluster_disk_replica(view->cl, id, mv->topic, mv->partition, false, NULL);
+	int64_t copied = move_is_active(mv) ? move_copy_size(mv, id) : -1;
+
+	if (!re)
+		return "?";
+	return arena_strdup(view->page.text, UNITS_BYTES(copied >= 0 ? copied : re->size_bytes));
+}
+
 static struct cell replica_cell(
 	const struct view *view, const struct move *mv, const struct partition *pt, int32_t id)
 {
-	const struct disk_replica *re =
-		cluster_disk_replica(view->cl, id, mv->topic, pt->id, false, NULL);
 	const struct broker *br = cluster_broker_find(view->cl, id);
 	const struct endpoint *endpoint = br ? broker_main_endpoint(&br->info) : NULL;
 	const char *state = "out of sync", *role = "kept";
@@ -27,8 +37,8 @@ static struct cell replica_cell(
 		role = "new";
 	else if (move_is_active(mv) && ids_has(mv->removing.v, mv->removing.n, id))
 		role = "to be removed";
-	const char *text = arena_printf(ar, "%-4d %-11s  %-13s %8s", id, state, role,
-		re ? UNITS_BYTES(re->size_bytes) : "?");
+	const char *text =
+		arena_printf(ar, "%-4d %-11s  %-13s %8s", id, state, role, size_text(view, mv, id));
 	struct cell cell = cell_highlight(ar, text, "down", CELL_WRONG);
 
 	if (endpoint && endpoint->host && view->page.width >= HOSTS_FROM)

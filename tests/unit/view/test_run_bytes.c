@@ -80,6 +80,29 @@ static void a_run_without_sizes_or_data_counts_partitions(void **state)
 	assert_lacks(&progress_page, "BROKER");
 }
 
+static void the_headline_is_of_the_same_moment_as_the_rows(void **state)
+{
+	start_run();
+	entry.status = NULL;
+	sizes(1000, 400);
+	run->parts[0].copied = 900 * MB; /* the driver has a later reading */
+	assert_shows(&progress_page, " 40% of 954 MiB");
+	assert_shows(&progress_page, "381 MiB of 1.9 GiB");
+	set_part(0, PART_CANCELLED);
+	assert_shows(&progress_page, "858 MiB of 1.9 GiB");
+}
+
+static void a_move_shows_one_size_of_its_copy(void **state)
+{
+	start_run();
+	sizes(1000, 400);
+	/* A long list of moves is updated only once a second. */
+	fixture_said(fx, "dir /d\nholds orders 0 size=900000000\ndisks 4\n");
+	model_changes_clear(fx->md);
+	assert_shows(&move_page, "COPIED 381 MiB of 954 MiB");
+	assert_shows(&move_page, "new            381 MiB");
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_growing_partition_counts_its_planned_bytes),
 	TEST(the_bytes_of_a_run_survive_a_new_process),
@@ -87,6 +110,8 @@ static const struct CMUnitTest tests[] = {
 	TEST(the_bytes_never_look_complete_while_partitions_remain),
 	TEST(the_run_file_keeps_the_bytes_for_a_process_without_sizes),
 	TEST(a_run_without_sizes_or_data_counts_partitions),
+	TEST(the_headline_is_of_the_same_moment_as_the_rows),
+	TEST(a_move_shows_one_size_of_its_copy),
 };
 
 UNIT_MAIN()
