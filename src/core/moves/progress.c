@@ -90,7 +90,12 @@ static void add_end(struct tally *ta, struct eta eta, struct bottleneck part)
 {
 	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
 	part.seconds = (double)(eta.likely.ms - ta->now.ms) / 1000;
-	bottleneck_consider(&ta->pr.bottleneck, part);
+	if (!eta.likely.ms || part.amount == 0)
+		return;
+	if (ta->pr.bottleneck.kind == BOTTLENECK_NONE) /* also if its end is overdue */
+		ta->pr.bottleneck = part;
+	else
+		bottleneck_consider(&ta->pr.bottleneck, part);
 }
 
 /* ---- runs ---- */

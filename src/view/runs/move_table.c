@@ -76,6 +76,7 @@ const char *run_wait_text(const struct run_entry *entry, struct own_moves own, s
 
 struct move_columns {
 	int name, route, meter;
+	int sender; /* with its margin; 0: left out */
 };
 
 static const char *name_of(const struct move *mv, struct arena *ar)
@@ -83,8 +84,19 @@ static const char *name_of(const struct move *mv, struct arena *ar)
 	return arena_printf(ar, "%s %d", mv->topic, mv->partition);
 }
 
-static struct move_columns columns_of(const struct page *pg, struct own_moves own)
+/* The leader sends the copy, and it need not be the broker that loses its replica. */
+static const char *sender_of(const struct view *view, const struct move *mv)
 {
+	const struct partition *pt = cluster_partition_find(view->cl, mv->topic, mv->partition);
+
+	if (mv->n_synced >= mv->adding.n || !pt || pt->leader < 0)
+		return "";
+	return arena_printf(view->page.text, "sender %d  ", pt->leader);
+}
+
+static struct move_columns columns_of(const struct view *view, struct own_moves own)
+{
+	const struct page *pg = &view->page;
 	struct move_columns columns = { .name = NAME_COLUMNS_MIN };
 
 	for (size_t i = 0; i < own.n; i++) {
@@ -93,9 +105,13 @@ static struct move_columns columns_of(const struct page *pg, struct own_moves ow
 
 		columns.name = MAX(columns.name, name);
 		columns.route = MAX(columns.route, MIN(route, ROUTE_MAX));
+		columns.sender = MAX(columns.sender, (int)utf8_columns(sender_of(view, own.v[i])));
 	}
 	int room = pg->width - FIGURES_COLUMNS - columns.route;
 
+	if (columns.name + columns.sender + METER_MIN > room)
+		columns.sender = 0;
+	room -= columns.sender;
 	columns.name = MAX(MIN(columns.name, room - METER_MIN), NAME_COLUMNS_MIN);
 	columns.meter = MAX(MIN(room - columns.name, METER_MAX), METER_MIN);
 	return columns;
@@ -109,6 +125,8 @@ static void put_move(struct view *view, const struct move *mv, struct move_colum
 	cell_printf(&line, ar, CELL_NORMAL, "%s  %s  ",
 		form_fit(view, name_of(mv, ar), columns.name),
 		form_fit(view, move_route_text(mv, ar), columns.route));
+	if (columns.sender > 0)
+		cell_printf(&line, ar, CELL_NORMAL, "%-*s", columns.sender, sender_of(view, mv));
 	cell_append(&line, ar, move_meter(mv, columns.meter, ar));
 	if (mv->percent >= 0 && mv->progress.total >= 0)
 		cell_printf(&line, ar, CELL_NORMAL, " %3d%% of %-8s", mv->percent,
@@ -128,7 +146,7 @@ void run_put_moves(struct view *view, struct own_moves own, int room)
 	if (n_all == 0)
 		return;
 	own.n = MIN(n_all, (size_t)MAX(room - 2, 1));
-	struct move_columns columns = columns_of(pg, own);
+	struct move_columns columns = columns_of(view, own);
 
 	if (pg->n_rows > 0)
 		page_gap(pg);

@@ -241,11 +241,13 @@ static int room_of(const struct view *view)
 	return view->height - (int)(view->n_head + view->page.n_rows) - 2 - LOG_ROWS_MIN;
 }
 
-static void put_bottleneck(struct page *pg, const struct bottleneck *slowest)
+static void put_bottleneck(struct view *view, const struct run *run, const struct progress *pr)
 {
-	if (slowest->kind == BOTTLENECK_NONE || slowest->seconds < BOTTLENECK_SECONDS)
-		return;
-	page_printf(pg, "", CELL_DIM, "The limit is %s.", bottleneck_text(slowest, pg->text));
+	double seconds = (double)(pr->sum.eta.likely.ms - run->started_at.ms) / 1000;
+	const char *text = bottleneck_text(&pr->bottleneck, view->page.text);
+
+	if (text && seconds >= BOTTLENECK_SECONDS)
+		view_line(view, CELL_NORMAL, "The limit is %s.", text);
 }
 
 /* Returns the brokers that have no room above the log. */
@@ -260,6 +262,7 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 
 	put_advice(view, entry, &pr);
 	put_progress(view, entry, &pr, run_wait_text(entry, own, pg->text));
+	put_bottleneck(view, entry->run, &pr);
 	if (pg->n_rows > 0 && lanes.n > 0)
 		page_gap(pg);
 	const struct driver_status *status = run_entry_status(entry);
@@ -271,7 +274,6 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 			wait_reason = status->wait_reason;
 	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
 	page_text(pg, "", wait_reason, CELL_DIM);
-	put_bottleneck(pg, &pr.bottleneck);
 	run_put_moves(view, own, room_of(view));
 	return lanes;
 }

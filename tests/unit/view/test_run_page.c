@@ -120,8 +120,10 @@ static void the_page_of_a_run_lists_its_moving_partitions(void **state)
 	start_run();
 	sizes(1000, 400);
 	assert_shows(&progress_page, "MOVING NOW");
-	assert_shows(&progress_page, "orders 0    1 > 4  [####");
+	assert_shows(&progress_page, "orders 0    1 > 4  sender 1  [####");
 	assert_shows(&progress_page, " 40% of 954 MiB");
+	set_state(2, "1,2,3");
+	assert_shows(&progress_page, "orders 0    1 > 4  sender 2  [####");
 }
 
 static void a_run_that_copies_nothing_says_what_it_waits_for(void **state)

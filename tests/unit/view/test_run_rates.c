@@ -208,6 +208,21 @@ static void brokers_without_room_follow_the_log(void **state)
 	run->n_parts = 2;
 }
 
+static void the_limit_comes_first_and_stays_until_the_end(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	set_part(1, PART_DONE);
+	sizes(1000, 880);
+	sizes(1000, 990);
+	after(3000);
+	const char *text = text_of(&progress_page);
+	const char *limit = strstr(text, "The limit is broker");
+
+	assert_non_null(limit);
+	assert_true(limit < strstr(text, "RECEIVES"));
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_paused_run_states_what_its_copies_still_receive),
 	TEST(a_pause_that_is_only_saved_is_not_shown_as_in_force),
@@ -223,6 +238,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(without_a_throttle_the_bars_compare_the_brokers),
 	TEST(moves_between_log_dirs_have_their_own_throttle),
 	TEST(brokers_without_room_follow_the_log),
+	TEST(the_limit_comes_first_and_stays_until_the_end),
 };
 
 UNIT_MAIN()
