@@ -30,7 +30,7 @@ elected() { grep ' change elect ' "$scratch/requests" | grep -oE '[a-z]+=[0-9]' 
 has_ended() { grep -q 'Ended with' run.out; }
 has_elected() { [ "$(elected)" = "$1" ]; }
 
-ok 'the check counts the leaders that move early' grep -q 'up to 2 partitions' <(note)
+ok 'the check counts the leaders that move early' grep -q 'changes in 6 partitions: in up to 2 as' <(note)
 is '... and none with --no-elect' "$(note --no-elect)" '0 []'
 is '... or if the throttle makes the copies small' "$(note --throttle 2MB)" '0 []'
 

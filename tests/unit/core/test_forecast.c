@@ -176,13 +176,23 @@ CLAIM(a_new_leader_that_is_in_sync_sends_a_large_copy)
 {
 	set("t", 0, "2,4");
 	assert_int_equal(forecast().brokers[1].bytes_out, 100 * MB);
-	assert_contains(joined(plan_finding_lines(check, 1, 80, ar)), "In up to 1 partition,");
+	assert_contains(joined(plan_finding_lines(check, 1, 200, ar)),
+		"The leader changes in 1 partition, possibly as the copy begins.");
 	facts.has_no_early_election = true;
 	assert_int_equal(forecast().brokers[0].bytes_out, 100 * MB);
 	facts.has_no_early_election = false;
 	facts.settings.throttle = 50 * MB;
 	assert_int_equal(forecast().brokers[0].bytes_out, 100 * MB);
-	assert_null(strstr(joined(plan_finding_lines(check, 1, 80, ar)), "In up to"));
+	assert_null(strstr(joined(plan_finding_lines(check, 1, 80, ar)), "as the copy"));
+}
+
+CLAIM(the_note_on_early_elections_counts_all_new_leaders)
+{
+	set("t", 0, "2,4");
+	set("t", 1, "4,2");
+	assert_contains(joined(plan_finding_lines(check, 1, 200, ar)),
+		"The leader changes in 2 partitions: in up to 1 as the copy begins, and in the "
+		"others at the end of their moves.");
 }
 
 CLAIM(a_given_time_needs_a_lower_throttle_if_the_new_leaders_send)
@@ -469,6 +479,7 @@ UNIT_MAIN()
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),
 		WORLD_TEST(a_new_leader_that_is_in_sync_sends_a_large_copy),
+		WORLD_TEST(the_note_on_early_elections_counts_all_new_leaders),
 		WORLD_TEST(a_given_time_needs_a_lower_throttle_if_the_new_leaders_send),
 		WORLD_TEST(the_forecast_names_the_bottleneck),
 		WORLD_TEST(empty_partitions_wait_for_the_controller),

@@ -32,6 +32,7 @@ enum mark {
 	MARK_STOPS,        /* the partition is under min ISR during its copy */
 	MARK_MAY_STOP,     /* ... or would be, if min.insync.replicas rose by one */
 	MARK_TIERED,       /* it adds a replica to a topic with remote data */
+	MARK_NEW_LEADER,   /* another broker leads after the run */
 	MARK_ELECTS_EARLY, /* a run can elect the first replica as the copy begins */
 
 	MARK_LOSES,         /* a new replica or leader deletes records that are kept today */

@@ -417,10 +417,17 @@ static void announce_early_elections(struct report *rp, const struct plan_check 
 
 	for (size_t at = 0; ck->by_mark[MARK_ELECTS_EARLY] && at < ck->n_rows; at++)
 		n += row_elects_early(ck, ck->rows[at], settings->throttle);
-	if (n > 0)
+	if (n == 0)
+		return;
+	if (n == ck->by_mark[MARK_NEW_LEADER])
 		REPORT(rp, KIND_EARLY_LEADERS, BROKER_NONE, NULL,
-			"In up to %s, kafops moves the leader as the copy begins.",
+			"The leader changes in %s, possibly as the copy begins.",
 			partitions_text(rp, n));
+	else
+		REPORT(rp, KIND_EARLY_LEADERS, BROKER_NONE, NULL,
+			"The leader changes in %s: in up to %s as the copy begins, and in the "
+			"others at the end of their moves.",
+			partitions_text(rp, ck->by_mark[MARK_NEW_LEADER]), UNITS_COUNT((int64_t)n));
 }
 
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
