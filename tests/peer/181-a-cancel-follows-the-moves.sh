@@ -29,11 +29,11 @@ is 'moving partitions come first' "$(listed)" 'billing:1001 clicks:1001 orders:1
 
 keys Enter 4
 given "{topics: {$(topic billing "$moved"), $(topic clicks "$moved"), $(topic later "$moving")}}"
-ok 'the count follows the moves' wait_text 'Cancel the move of 3 partitions'
+ok 'the count follows the moves' wait_text 'Cancel the move of 2 partitions'
 ok '... and the page says why' screen_has '1 partition stopped moving'
-wait_text 'billing 0 (not moving now)'
+ok "... also for a run's partition" screen_has '1 partition has moved already'
 is 'no moved partition is said to stay on its old broker, and no new move joins' \
-    "$(listed)" 'orders:1001 audit:1001 billing:1002'
+    "$(listed)" 'orders:1001 audit:1001'
 given "{topics: {$(topic audit "($moving + {isr: [1002], leader: 1002})")}}"
 ok 'a new finding appears' wait_text 'REFUSED'
 keys Enter

@@ -94,7 +94,8 @@ static void check_again(struct console *co)
 		if (str_same(offer->findings[i].kind, "unlisted-moves"))
 			plan_add_finding(ru->form.cancel, &offer->findings[i]);
 	ru->form.n_ended = ru->cancel.n_at_first - ru->form.cancel->n;
-	ids_add(&ru->cancel.counts, (int32_t)run_count_cancellable(ru->form.cancel));
+	ids_add(&ru->cancel.counts,
+		(int32_t)run_count_cancellable(ru->form.cancel, &co->world.facts));
 	ru->cancel.next_check.ms = session_mono(co->ss).ms + (dur_ms)offer->n / CHECKS_PER_MS;
 }
 
@@ -164,7 +165,7 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 	enum gate_verdict verdict;
 
 	check_again(co);
-	size_t n = run_count_cancellable(ru->form.cancel);
+	size_t n = run_count_cancellable(ru->form.cancel, &co->world.facts);
 
 	if (n == 0) {
 		console_say(co, true, "%s", UNSENT(.event = "No move can be cancelled now"));
@@ -196,7 +197,7 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 
 const char *runs_confirm_obstacle(const struct console *co)
 {
-	if (run_count_cancellable(co->runs->form.cancel) == 0)
+	if (run_count_cancellable(co->runs->form.cancel, &co->world.facts) == 0)
 		return "Nothing can be cancelled.";
 	return NULL;
 }

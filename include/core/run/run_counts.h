@@ -16,6 +16,8 @@ enum copy_kind { COPY_BETWEEN_BROKERS, COPY_BETWEEN_DIRS, COPY_NONE };
 
 /* Without a `cl` that is loaded, the run file decides. */
 struct run_counts run_counts_of(const struct run *run, const struct cluster *cl);
+/* The run has sent the partition, and only has to verify it. A cancel doesn't move it back. */
+bool part_has_moved(const struct run_part *part, const struct cluster *cl);
 /* What replica `i` of the target needs. */
 enum copy_kind part_copy_kind(const struct run_part *part, size_t i);
 size_t part_count_copies(const struct run_part *part);

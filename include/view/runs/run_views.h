@@ -54,7 +54,7 @@ struct own_moves run_moves_of(const struct view *view, const struct run_entry *e
 void run_put_moves(struct view *view, struct own_moves own, int room);
 /* "waits for broker 4", or NULL while the run makes progress. */
 const char *run_wait_text(const struct run_entry *entry, struct own_moves own, struct arena *ar);
-/* The number of partitions for which the cancel isn't refused. */
-size_t run_count_cancellable(const struct plan *cancel);
+/* The number of partitions that haven't moved yet, and for which the cancel isn't refused. */
+size_t run_count_cancellable(const struct plan *cancel, const struct world_facts *world);
 
 #endif

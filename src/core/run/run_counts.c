@@ -124,6 +124,16 @@ static size_t *counter_of(
 	return part->state == PART_SUBMITTED ? &counts->starting : &counts->to_verify;
 }
 
+bool part_has_moved(const struct run_part *part, const struct cluster *cl)
+{
+	struct run_counts counts = { 0 };
+
+	if (part->state == PART_WAITING || part->state >= PART_DONE)
+		return false;
+	return counter_of(&counts, part, cl) == &counts.to_verify &&
+		part_is_at(part_lookup(cl, &part->target), &part->target);
+}
+
 struct run_counts run_counts_of(const struct run *run, const struct cluster *cl)
 {
 	struct run_counts counts = { 0 };

@@ -1,13 +1,54 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a cancel would do, above its confirmation. */
+#include "base/minmax.h"
 #include "core/run/part.h"
+#include "core/run/run_counts.h"
 #include "view/changes/batch_command.h"
 #include "view/runs/run_views.h"
 
 enum { PARTITIONS_SHOWN = 200 };
 
-/* In the order of the page. */
-enum section { SECTION_REFUSED, SECTION_MOVING, SECTION_IDLE };
+/* In the order of the page, which only counts the last section. */
+enum section { SECTION_REFUSED, SECTION_MOVING, SECTION_IDLE, SECTION_MOVED };
+
+/* Counts the partitions that their runs only have to verify. `sections` may be NULL. */
+static size_t mark_moved(
+	const struct plan *cancel, const struct world_facts *world, enum section *sections)
+{
+	const struct run_entry *owner;
+	size_t n = 0;
+
+	for (size_t at = 0; (owner = run_entry_open_at(world->runs, at)); at++)
+		for (size_t i = 0; i < owner->run->n_parts; i++) {
+			const struct run_part *part = &owner->run->parts[i];
+
+			if (!part_has_moved(part, world->cl))
+				continue;
+			const struct plan_entry *entry =
+				plan_find(cancel, part->target.topic, part->target.partition);
+
+			n += entry != NULL;
+			if (entry && sections)
+				sections[entry - cancel->v] = SECTION_MOVED;
+		}
+	return MIN(n, cancel->n);
+}
+
+size_t run_count_cancellable(const struct plan *cancel, const struct world_facts *world)
+{
+	size_t n = cancel->n - mark_moved(cancel, world, NULL);
+
+	for (size_t i = 0; i < cancel->n_findings && n > 0; i++) {
+		const struct plan_finding *finding = &cancel->findings[i];
+
+		if (finding->severity != SEVERITY_ERROR)
+			continue;
+		if (!finding->topic)
+			return 0;
+		n -= plan_find(cancel, finding->topic, finding->partition) != NULL;
+	}
+	return n;
+}
 
 static int compare_move(const struct move *mv, const struct plan_entry *entry)
 {
@@ -50,6 +91,7 @@ static const enum section *sections_of(struct view *view, const struct plan *pla
 		if (entry)
 			sections[entry - plan->v] = SECTION_MOVING;
 	}
+	mark_moved(plan, view->world, sections);
 	for (size_t i = 0; i < plan->n_findings; i++) {
 		const struct plan_finding *finding = &plan->findings[i];
 
@@ -103,19 +145,24 @@ static void describe(struct view *view)
 {
 	const struct run_form *form = view->world->run_form;
 	const enum section *sections = sections_of(view, form->cancel);
-	size_t n = run_count_cancellable(form->cancel);
+	size_t n = run_count_cancellable(form->cancel, view->world);
+	size_t n_moved = mark_moved(form->cancel, view->world, NULL);
+	size_t n_refused = form->cancel->n - n_moved - n;
 
 	view_title(view, "Cancel the move of %s",
-		view_counted(view, n > 0 ? n : form->cancel->n, "partition"));
+		view_counted(view, n > 0 ? n : n_refused, "partition"));
 	view_title(view, "%s%s?", form->cancel_run[0] ? " in " : "", form->cancel_run);
 	if (form->n_ended > 0)
 		view_line(view, CELL_DEGRADED, "%s stopped moving after this page opened.",
 			view_counted(view, form->n_ended, "partition"));
+	if (n_moved > 0)
+		view_line(view, CELL_NORMAL, "%s %s moved already, and won't move back.",
+			view_counted(view, n_moved, "partition"), n_moved > 1 ? "have" : "has");
 	if (n == 0)
 		view_line(view, CELL_WRONG, "Nothing can be cancelled. Press Esc to go back.");
-	if (n > 0 && n < form->cancel->n)
+	if (n > 0 && n_refused > 0)
 		view_line(view, CELL_WRONG, "%s can't be cancelled, and will keep moving.",
-			view_counted(view, form->cancel->n - n, "other partition"));
+			view_counted(view, n_refused, "other partition"));
 	if (form->shows_command)
 		batch_command_of_cancel(view, form->cancel_run, form->cancels_all, form->cancel->n);
 	run_put_findings(&view->page, form->cancel);

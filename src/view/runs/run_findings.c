@@ -9,22 +9,6 @@
 
 enum { FINDINGS_PER_KIND = 2 };
 
-size_t run_count_cancellable(const struct plan *cancel)
-{
-	size_t n = cancel->n;
-
-	for (size_t i = 0; i < cancel->n_findings && n > 0; i++) {
-		const struct plan_finding *finding = &cancel->findings[i];
-
-		if (finding->severity != SEVERITY_ERROR)
-			continue;
-		if (!finding->topic)
-			return 0;
-		n -= plan_find(cancel, finding->topic, finding->partition) != NULL;
-	}
-	return n;
-}
-
 static void put_kind(struct page *pg, const struct plan *plan, const char *kind)
 {
 	static const char *const labels[] = { "NOTE", "WARNING", "ERROR" };

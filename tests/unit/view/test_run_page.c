@@ -190,6 +190,29 @@ static void a_cancel_without_an_original_in_sync_is_refused(void **state)
 	assert_shows(&cancel_page, "REFUSED orders 0 (1 > 4");
 }
 
+static void a_cancel_does_not_count_partitions_that_have_moved(void **state)
+{
+	const struct run *open[1];
+
+	start_run();
+	open[0] = run;
+	play("RP-08-normal.events", 4, 6);
+	form.cancel = run_check_cancel(NULL,
+		&(struct run_facts){ .cl = fixture_cluster(fx), .others = open, .n_others = 1 });
+	assert_int_equal(form.cancel->n, 2);
+	assert_shows(&cancel_page, "Cancel the move of 1 partition?");
+	assert_shows(&cancel_page, "1 partition has moved already");
+	assert_lacks(&cancel_page, "orders 0");
+	assert_lacks(&cancel_page, "keep moving");
+	struct driver *driver = driver_new(run);
+
+	assert_true(
+		driver_order(driver, &(struct run_facts){ .cl = fixture_cluster(fx), .now = now() },
+			&(struct run_order){ .verb = ORDER_CANCEL }, NULL));
+	driver_free(&driver);
+	assert_shows(&progress_page, "Cancelling 1 partition.");
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 	TEST(a_run_says_what_it_needs),
@@ -206,6 +229,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(an_ended_run_shows_what_differs_from_the_plan),
 	TEST(a_damaged_run_file_is_listed_with_its_error),
 	TEST(a_cancel_without_an_original_in_sync_is_refused),
+	TEST(a_cancel_does_not_count_partitions_that_have_moved),
 };
 
 UNIT_MAIN()

@@ -147,17 +147,20 @@ static bool cancel_many(struct driver *dr, bool only_full, struct err *err)
 {
 	struct run *run = dr->run;
 	struct err why = { 0 };
-	size_t n = 0, n_refused = 0;
+	size_t n = 0, n_refused = 0, n_moved = 0;
 
 	for (size_t i = 0; i < run->n_parts; i++) {
 		if (run->parts[i].state >= PART_DONE ||
 			(only_full && !(dr->task_of[i] && gates_full_dir(dr, dr->task_of[i]))))
 			continue;
+		bool has_moved = part_has_moved(&run->parts[i], dr->cl);
+
 		if (!cancel_part(dr, &run->parts[i], &why)) {
 			n_refused++;
 			continue;
 		}
 		n++;
+		n_moved += has_moved;
 		if (only_full)
 			run->parts[i].error = "The target log dir is nearly full.";
 	}
@@ -167,7 +170,7 @@ static bool cancel_many(struct driver *dr, bool only_full, struct err *err)
 	run->mode = only_full && run->mode != RUN_CANCELLING ? RUN_STOPPING : RUN_CANCELLING;
 	dr->status.has_full_dir = false;
 	run_note(run, dr->wall, SEVERITY_INFO, "Cancelling %s.%s",
-		str_counted(dr->scratch, n, "partition"),
+		str_counted(dr->scratch, n - n_moved, "partition"),
 		only_full ? " The run stops after the other moving partitions." : "");
 	if (n_refused > 0)
 		run_note(run, dr->wall, SEVERITY_ERROR, "%s will keep moving. %s",
