@@ -41,5 +41,7 @@ const char *run_report_counts(const struct run *run, const struct cluster *cl, s
 bool run_has_changed_throttle(const struct run *run);
 /* "mean 1.0 MiB/s, peak 2.0 MiB/s", or only the mean if no peak above it was measured. */
 const char *run_measured_text(const struct run *run, const struct run_rate *rate, struct arena *ar);
+/* Says how many cancelled partitions have their original replicas now. NULL: none, or unknown. */
+const char *run_restored_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 
 #endif

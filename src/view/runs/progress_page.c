@@ -302,11 +302,11 @@ static const char *restore_text(const struct run *run, struct arena *ar)
 }
 
 /* Of the first partition that has one, such as a higher min ISR. */
-static void put_cancel_reason(struct page *pg, const struct run *run)
+static void put_cancel_reason(struct page *pg, const struct run *run, const char *label)
 {
 	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++)
 		if (part->state == PART_CANCELLED && part->error) {
-			page_printf(pg, "CANCELLED", CELL_DEGRADED, "%s %d: %s", part->target.topic,
+			page_printf(pg, label, CELL_DEGRADED, "%s %d: %s", part->target.topic,
 				part->target.partition, part->error);
 			return;
 		}
@@ -316,10 +316,12 @@ static void put_result(struct view *view, const struct run *run)
 {
 	struct page *pg = &view->page;
 	size_t n_done = run->by_state[PART_DONE];
+	const char *restored = run_restored_text(run, view->cl, pg->text);
 
 	view_append(view, "; ended %s, after %s", UNITS_MOMENT(run->ended_at, view->now),
 		UNITS_DUR(run->ended_at.ms - run->started_at.ms));
-	put_cancel_reason(pg, run);
+	page_text(pg, "CANCELLED", restored, CELL_NORMAL);
+	put_cancel_reason(pg, run, restored ? "" : "CANCELLED");
 	page_text(pg, "GOAL", run_goal_text(run, view->cl, pg->text),
 		run->is_goal_missed ? CELL_DEGRADED : CELL_NORMAL);
 	if (n_done > 0)

@@ -161,22 +161,64 @@ const char *run_finding_text(const struct plan_finding *finding, struct arena *a
 	return arena_printf(ar, "%s %d: %s", finding->topic, finding->partition, finding->text);
 }
 
+/* The run file has neither the present replicas nor the leaders, so the cluster decides. */
+const char *run_restored_text(const struct run *run, const struct cluster *cl, struct arena *ar)
+{
+	size_t n_cancelled = 0, n = 0, n_not_preferred = 0;
+	SCOPED_STRBUF(text);
+
+	if (!cl || cluster_is_stale(cl) || run->only_cancels)
+		return NULL;
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct run_part *part = &run->parts[i];
+
+		if (part->state != PART_CANCELLED || part_keeps_replicas(part))
+			continue;
+		const struct partition *pt = part_lookup(cl, &part->original);
+
+		n_cancelled++;
+		if (!pt || !part_is_at(pt, &part->original))
+			continue;
+		n++;
+		n_not_preferred += pt->leader != pt->ids[0];
+	}
+	if (n == 0)
+		return NULL;
+	if (n < n_cancelled)
+		strbuf_printf(&text, "%s of ", UNITS_COUNT((int64_t)n));
+	strbuf_printf(&text, "%s %s original replicas", str_counted(ar, n_cancelled, "partition"),
+		n > 1 ? "have their" : "has its");
+	if (n_not_preferred == 0 && n > 1)
+		strbuf_put(&text, ", and their preferred leaders lead.");
+	else if (n_not_preferred == 0)
+		strbuf_put(&text, ", and its preferred leader leads.");
+	else if (n > 1)
+		strbuf_printf(&text, ". In %s of them, the preferred leader doesn't lead.",
+			UNITS_COUNT((int64_t)n_not_preferred));
+	else
+		strbuf_put(&text, ", but its preferred leader doesn't lead.");
+	return strbuf_to_arena(&text, ar);
+}
+
 /* "orders 3: 1,2 -> 1,4; broker 1: /d1 -> /d2" */
 static const char *change_text(struct run_reporter *rp, const struct run_part *part)
 {
 	const struct plan_entry *from = &part->original, *to = &part->target;
+	bool is_cancelled = part->state == PART_CANCELLED;
+	const char *arrow = is_cancelled && !part->has_arrived ? ", not moved to" : " ->";
 	SCOPED_STRBUF(text);
 
 	strbuf_printf(&text, "%s %d: %s", to->topic, to->partition,
 		ids_text(from->replicas, from->n_replicas, rp->ar));
 	if (!part_keeps_replicas(part))
-		strbuf_printf(&text, " -> %s", ids_text(to->replicas, to->n_replicas, rp->ar));
+		strbuf_printf(
+			&text, "%s %s", arrow, ids_text(to->replicas, to->n_replicas, rp->ar));
 	for (size_t i = 0; i < to->n_replicas; i++) {
 		const char *old_dir = plan_dir_on(from, to->replicas[i]), *dir = plan_dir(to, i);
 
 		if (dir && old_dir && !str_same(dir, old_dir))
-			strbuf_printf(
-				&text, "; broker %d: %s -> %s", to->replicas[i], old_dir, dir);
+			strbuf_printf(&text, "; %sbroker %d: %s -> %s",
+				is_cancelled ? "planned for " : "", to->replicas[i], old_dir, dir);
 	}
 	return strbuf_to_arena(&text, rp->ar);
 }
@@ -185,7 +227,12 @@ static const char *change_text(struct run_reporter *rp, const struct run_part *p
 static void put_partitions(
 	struct run_reporter *rp, const char *heading, enum part_state first, enum part_state last)
 {
+	const char *restored =
+		first == PART_CANCELLED ? run_restored_text(rp->run, rp->cl, rp->ar) : NULL;
+
 	begin_section(rp, heading);
+	if (restored)
+		put(rp, "", "%s", restored);
 	for (size_t i = 0; i < rp->run->n_parts; i++) {
 		const struct run_part *part = &rp->run->parts[i];
 

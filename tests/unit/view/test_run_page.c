@@ -213,6 +213,18 @@ static void a_cancel_does_not_count_partitions_that_have_moved(void **state)
 	assert_shows(&progress_page, "Cancelling 1 partition.");
 }
 
+static void a_cancelled_run_says_that_the_replicas_are_back(void **state)
+{
+	start_run();
+	set_part(0, PART_CANCELLED);
+	set_part(1, PART_DONE);
+	run->ended_at = now();
+	assert_lacks(&progress_page, "original replicas");
+	set(ORDERS, "{\"version\":2,\"partitions\":{\"0\":[1,2,3],\"1\":[2,3,1]}}");
+	assert_shows(&progress_page,
+		"CANCELLED 1 partition has its original replicas, and its preferred leader leads.");
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 	TEST(a_run_says_what_it_needs),
@@ -230,6 +242,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_damaged_run_file_is_listed_with_its_error),
 	TEST(a_cancel_without_an_original_in_sync_is_refused),
 	TEST(a_cancel_does_not_count_partitions_that_have_moved),
+	TEST(a_cancelled_run_says_that_the_replicas_are_back),
 };
 
 UNIT_MAIN()

@@ -415,9 +415,33 @@ static void a_run_that_moved_nothing_reports_what_it_had_copied(void **state)
 	assert_true(reports("Moved      no data; unfinished copies reached 1.0 KiB; throttle"));
 }
 
+static void a_cancelled_partition_does_not_look_moved(void **state)
+{
+	end_parts(0, PART_CANCELLED);
+	assert_true(reports("Cancelled\n  60 partitions have their original replicas, and their "
+			    "preferred leaders"));
+	assert_true(reports("  orders 0: 1,2, not moved to 3,2\n"));
+	assert_false(reports("->"));
+}
+
+static void the_report_of_a_cancel_claims_only_what_the_cluster_shows(void **state)
+{
+	end_parts(0, PART_CANCELLED);
+	fixture_plan_partition(fp, "orders", 1)->replicas[0] = 3;
+	fixture_plan_apply(fp);
+	clock_ms = 1000;
+	set_leader(7, "\"leader\":2,\"isr\":[1,2]");
+	assert_true(reports("59 of 60 partitions have their original replicas. In 1 of them,"));
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			a_cancelled_partition_does_not_look_moved, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_report_of_a_cancel_claims_only_what_the_cluster_shows, set_up,
+			tear_down),
 		cmocka_unit_test_setup_teardown(
 			the_mean_is_not_reported_as_a_peak, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
