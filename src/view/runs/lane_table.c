@@ -125,6 +125,8 @@ static struct cell gauge_cell(const struct lane_table *table, const struct run_l
 		remark = is_paused ? "paused" : "waiting";
 	else if (lane->is_at_floor)
 		remark = "at minimum";
+	else if (lane->rate < 0) /* "of 1.0 MiB/s" needs a rate before it */
+		remark = "";
 	else if (throttle > 0 && !str_same(own, rate_text(table, throttle_of(table->run, lane))))
 		remark = arena_printf(table->ar, "of %s", own);
 	if (lane->rate < 0 && !is_idle(lane)) /* an empty bar would mean that nothing arrives */

@@ -8,6 +8,14 @@
 enum { NAME_COLUMNS_MIN = 10, METER_MIN = 10, METER_MAX = 30, ROUTE_MAX = 24 };
 enum { FIGURES_COLUMNS = 34 }; /* margins, share, size, and the start of the remark */
 
+/* Problems come first. An empty partition has no copy to watch, so it comes last. */
+static int rank_of(const struct move *mv)
+{
+	bool is_empty = mv->phase >= MOVE_COPYING && mv->progress.total == 0;
+
+	return (int)mv->phase + (is_empty ? MOVE_LEFTOVER : 0);
+}
+
 struct own_moves run_moves_of(const struct view *view, const struct run_entry *entry)
 {
 	const struct moves *all = view->world->moves;
@@ -20,9 +28,9 @@ struct own_moves run_moves_of(const struct view *view, const struct run_entry *e
 	for (size_t i = 0; n_found < n_active && (mv = moves_at(all, i)); i++)
 		if (mv->phase < MOVE_LEFTOVER && move_owner(view->world->runs, mv) == entry)
 			found[n_found++] = mv;
-	for (enum move_phase phase = 0; phase < MOVE_LEFTOVER; phase++)
+	for (int rank = 0; rank < 2 * MOVE_LEFTOVER; rank++)
 		for (size_t i = 0; i < n_found; i++)
-			if (found[i]->phase == phase)
+			if (rank_of(found[i]) == rank)
 				own.v[own.n++] = found[i];
 	return own;
 }

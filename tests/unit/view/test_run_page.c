@@ -225,6 +225,23 @@ static void a_cancelled_run_says_that_the_replicas_are_back(void **state)
 		"CANCELLED 1 partition has its original replicas, and its preferred leader leads.");
 }
 
+static void empty_partitions_do_not_hide_a_copy(void **state)
+{
+	start_run();
+	run->parts[1].sent_at = now();
+	set_part(1, PART_COPYING);
+	set(ORDERS "/partitions/1/state",
+		"{\"controller_epoch\":7,\"leader\":1,\"version\":1,\"leader_epoch\":9,"
+		"\"isr\":[1,2,3]}");
+	set(ORDERS,
+		"{\"version\":2,\"partitions\":{\"0\":[4,2,3,1],\"1\":[4,2,3,1]},"
+		"\"adding_replicas\":{\"0\":[4],\"1\":[4]},"
+		"\"removing_replicas\":{\"0\":[1],\"1\":[1]}}");
+	report("link 1 up\nlink 4 up\ndir /d\nholds orders 0 size=0\nholds orders 1 size=9000\n"
+	       "disks 1\ndir /d\nholds orders 0 size=0\nholds orders 1 size=0\ndisks 4\n");
+	assert_shows(&progress_page, "MOVING NOW orders 1");
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 	TEST(a_run_says_what_it_needs),
@@ -243,6 +260,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_cancel_without_an_original_in_sync_is_refused),
 	TEST(a_cancel_does_not_count_partitions_that_have_moved),
 	TEST(a_cancelled_run_says_that_the_replicas_are_back),
+	TEST(empty_partitions_do_not_hide_a_copy),
 };
 
 UNIT_MAIN()

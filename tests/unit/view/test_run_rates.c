@@ -223,6 +223,15 @@ static void the_limit_comes_first_and_stays_until_the_end(void **state)
 	assert_true(limit < strstr(text, "RECEIVES"));
 }
 
+static void a_broker_without_a_rate_shows_no_share_of_the_throttle(void **state)
+{
+	start_run();
+	throttle_target(1 << 20);
+	sizes(1000, 10);
+	assert_shows(&progress_page, "4  measuring");
+	assert_lacks(&progress_page, "of 1.0 MiB/s");
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_paused_run_states_what_its_copies_still_receive),
 	TEST(a_pause_that_is_only_saved_is_not_shown_as_in_force),
@@ -239,6 +248,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(moves_between_log_dirs_have_their_own_throttle),
 	TEST(brokers_without_room_follow_the_log),
 	TEST(the_limit_comes_first_and_stays_until_the_end),
+	TEST(a_broker_without_a_rate_shows_no_share_of_the_throttle),
 };
 
 UNIT_MAIN()
