@@ -126,9 +126,16 @@ static void read_sizes(struct moves *all, const struct move *mv, struct copy *co
 
 static void follow_throttle(struct moves *all, struct copy *copy)
 {
-	if (copy->meter.n > 0 && throttle_has_changed(copy->metered_throttle, copy->throttle))
-		copy->meter = inflow_of(all, copy->broker, copy->is_between_dirs)->meter =
-			meter_after_burst(all->mono);
+	if (copy->meter.n > 0 && throttle_has_changed(copy->metered_throttle, copy->throttle)) {
+		struct inflow *inflow = inflow_of(all, copy->broker, copy->is_between_dirs);
+		/* The broker's rate has counted on the entry that a poll shows only now. */
+		bool was_expected = copy->metered_throttle == INT64_MAX &&
+			!throttle_has_changed(inflow->throttle, copy->throttle);
+
+		copy->meter = meter_after_burst(all->mono);
+		if (!was_expected)
+			inflow->meter = copy->meter;
+	}
 	if (copy->meter.n == 0)
 		copy->metered_throttle = copy->throttle;
 }

@@ -101,17 +101,28 @@ static void block_without_leader(struct moves *all, struct move *mv, const struc
 			(struct since){ mv->pickup.at, pt->offline_since.exact });
 }
 
+/* The last poll of the topic's configs is from before kafops saw the move. */
+static bool are_lists_older(const struct moves *all, const struct move *mv, const struct topic *tp)
+{
+	if (!tp->config_asked.ms || mv->n_steps == 0)
+		return false;
+	return moves_wall(all, tp->config_asked).ms < mv->steps[0].at.ms;
+}
+
 /*
  * Polls can show a move before its entry in the throttle list, and a run gives small copies no
  * entry. Neither must reset the rate.
  */
-static bool follows_throttled_copy(const struct moves *all, const struct copy *copy)
+static bool follows_throttled_copy(const struct moves *all, const struct move *mv,
+	const struct topic *tp, const struct copy *copy)
 {
 	const struct inflow *inflow = inflow_find(all, copy->broker, false);
 
 	if (!inflow || inflow->throttle == INT64_MAX)
 		return false;
-	return !copy->has_grown || copy->source_size / QUOTA_WINDOW_SECONDS <= inflow->throttle;
+	if (!copy->has_grown || are_lists_older(all, mv, tp))
+		return true;
+	return copy->source_size / QUOTA_WINDOW_SECONDS <= inflow->throttle;
 }
 
 /* Returns true if the replica is in sync. */
@@ -140,7 +151,7 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		copy->has_leader_throttle = why.sides & UNDER_LEADER_LIST;
 		copy->throttle = why.cause == UNDER_THROTTLED ? why.rate : INT64_MAX;
 		copy->broker_throttle = INT64_MAX;
-		if ((why.sides & UNDER_FOLLOWER_LIST) || follows_throttled_copy(all, copy))
+		if ((why.sides & UNDER_FOLLOWER_LIST) || follows_throttled_copy(all, mv, tp, copy))
 			throttle_rate_on(
 				all->cl, broker, THROTTLE_FOLLOWER_RATE, &copy->broker_throttle);
 		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;

@@ -232,6 +232,32 @@ static void a_broker_without_a_rate_shows_no_share_of_the_throttle(void **state)
 	assert_lacks(&progress_page, "of 1.0 MiB/s");
 }
 
+static void a_throttle_list_that_is_polled_late_keeps_the_brokers_rate(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	for (int i = 1; i <= 3; i++)
+		sizes(1000, 100 * i);
+	for (size_t i = 0; i < fixture_cluster(fx)->n_topics; i++)
+		fixture_cluster(fx)->topics[i]->config_asked = mono();
+	after(1000);
+	set(ORDERS "/partitions/1/state",
+		"{\"controller_epoch\":7,\"leader\":1,\"version\":1,\"leader_epoch\":9,"
+		"\"isr\":[1,2,3]}");
+	set(ORDERS,
+		"{\"version\":2,\"partitions\":{\"0\":[4,2,3,1],\"1\":[2,3,4,1]},"
+		"\"adding_replicas\":{\"0\":[4],\"1\":[4]},"
+		"\"removing_replicas\":{\"0\":[1],\"1\":[1]}}");
+	after(9000);
+	report("dir /d\nholds orders 0 size=1000000000\nholds orders 1 size=1000000000\ndisks 1\n"
+	       "dir /d\nholds orders 0 size=350000000\nholds orders 1 size=50000000\ndisks 4\n");
+	assert_lacks(&progress_page, "measuring");
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":"
+		"\"0:4,1:4\"}}");
+	assert_lacks(&progress_page, "measuring");
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_paused_run_states_what_its_copies_still_receive),
 	TEST(a_pause_that_is_only_saved_is_not_shown_as_in_force),
@@ -249,6 +275,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(brokers_without_room_follow_the_log),
 	TEST(the_limit_comes_first_and_stays_until_the_end),
 	TEST(a_broker_without_a_rate_shows_no_share_of_the_throttle),
+	TEST(a_throttle_list_that_is_polled_late_keeps_the_brokers_rate),
 };
 
 UNIT_MAIN()
