@@ -29,6 +29,9 @@ ok '... with the nearest name' warns 'Did you mean billing'
 is 'a partition that the group lacks is refused' "$(reset 1 --all-topics --partition 7 --shift-by 1)" '3 '
 printf 'orders,0,55\norders,1,1,000\n' >"$scratch/offsets.csv"
 is 'a comma in a number is refused' "$(preview --from-file "$scratch/offsets.csv")" '1 '
+printf 'Topic,Partition,Current Offset,Reset To\norders,0,30,55\n' >"$scratch/offsets.csv"
+is 'so are two columns that could have the offsets' "$(preview --from-file "$scratch/offsets.csv")" '1 '
+ok '... with the question which' warns 'which column has the new offsets, .*Current Offset.* or .*Reset To'
 is 'none of these was sent' "$(requests 'commit kept')" 0
 
 is 'a reset is sent' "$(reset 2 --topic 'orders,other' --to-offset 50)" '0 ["orders",40,50,"reset"]

@@ -94,6 +94,7 @@ struct csv_reader {
 	size_t line;
 	struct cells titles;       /* the cells of the heading */
 	struct columns heading;    /* `n` 0: none yet */
+	bool is_rival[CELLS_MAX];  /* by its title, the column could have the offsets too */
 	size_t plain, of_other;    /* lines without a group, and of another group; 0: none */
 	struct err before_heading; /* of the first line that can only be a title */
 };
@@ -224,6 +225,43 @@ static bool is_chosen(const struct columns *co, int i)
 	return i == co->group || i == co->topic || i == co->partition || i == co->offset;
 }
 
+static bool names_target(const char *title)
+{
+	struct cells cell = { .v = { title }, .n = 1 };
+
+	return target_column(&cell) != NO_COLUMN && !is_named(title, "offset");
+}
+
+/* The titles of other numbers in the listings of Kafka's tools, of kafops and of web consoles. */
+static bool names_other_number(const char *title)
+{
+	struct cells cell = { .v = { title }, .n = 1 };
+
+	if (str_casefind(title, "lag") || str_casefind(title, "behind") ||
+		str_casefind(title, "time"))
+		return true;
+	return COLUMN(&cell, "end", "endoffset", "logend", "logendoffset", "lastoffset",
+		       "latestoffset", "highwatermark", "logsize", "start", "startoffset",
+		       "logstart", "logstartoffset", "firstoffset", "earliestoffset",
+		       "beginningoffset", "lowwatermark", "lost", "size", "epoch", "leaderepoch",
+		       "leader", "replicas", "isr", "broker", "coordinator", "member", "consumerid",
+		       "client", "clientid", "host", "owner", "metadata", "date", "#", "id", "row",
+		       "no") != NO_COLUMN;
+}
+
+static bool is_rival(const struct csv_reader *rd, int column)
+{
+	const char *chosen = rd->titles.v[rd->heading.offset], *title = rd->titles.v[column];
+	bool numbers_rows = column == 0 && !*title;
+
+	/* Kafka's own title always decides, so the message can advise it. */
+	if (is_chosen(&rd->heading, column) || numbers_rows || is_named(chosen, "newoffset"))
+		return false;
+	if (names_target(chosen))
+		return names_target(title);
+	return !names_other_number(title);
+}
+
 /* Any other column could have the values that the operator means. */
 static bool check_other_columns(struct csv_reader *rd, const struct cells *cells, struct err *err)
 {
@@ -268,6 +306,8 @@ static bool read_heading(struct csv_reader *rd, const char *line, struct err *er
 			"the heading has no column \"offset\". kafops doesn't read another column, "
 			"such as \"%s\", as offsets. Rename the column that has them",
 			STR_QUOTE(cells->v[cells->n - 1], 40));
+	for (int i = 0; i < cells->n; i++)
+		rd->is_rival[i] = is_rival(rd, i);
 	return check_other_columns(rd, cells, err);
 }
 
@@ -372,6 +412,34 @@ static bool fit_row(const struct csv_reader *rd, struct cells *row, struct err *
 		rd->titles.n);
 }
 
+/* Also as a spreadsheet formats it, such as 1,200 or 9.12E+06. */
+static bool looks_like_number(const char *cell)
+{
+	return *cell >= '0' && *cell <= '9' && cell[strspn(cell, "0123456789,.' Ee+")] == '\0';
+}
+
+static bool check_rivals(const struct csv_reader *rd, const struct cells *row, struct err *err)
+{
+	const struct columns *co = &rd->heading;
+
+	if (co->n == 0)
+		return true;
+	if (co->group != NO_COLUMN && !str_same(cell_at(row, co->group), rd->group))
+		return true;
+	for (int i = 0; i < co->n; i++) {
+		const char *cell = cell_at(row, i);
+		bool differs = !str_same(cell, cell_at(row, co->offset));
+
+		if (rd->is_rival[i] && differs && looks_like_number(cell))
+			return err_set(err, ERR_FORMAT,
+				"which column has the new offsets, \"%s\" or \"%s\"? "
+				"Give that column the heading \"new offset\"",
+				STR_QUOTE(rd->titles.v[co->offset], 40),
+				STR_QUOTE(rd->titles.v[i], 40));
+	}
+	return true;
+}
+
 static bool read_row(struct csv_reader *rd, const struct cells *cells, struct err *err)
 {
 	int n = cells->n;
@@ -388,6 +456,8 @@ static bool read_row(struct csv_reader *rd, const struct cells *cells, struct er
 
 	if (!*topic)
 		return err_set(err, ERR_FORMAT, "the topic is missing");
+	if (!check_rivals(rd, cells, err))
+		return false;
 	if (is_listing && (!*offset || str_same(offset, "-"))) {
 		rd->rows->n_empty++;
 		return true;

@@ -220,11 +220,48 @@ static void the_chosen_column_is_named_unless_it_has_a_namesake(void **state)
 	struct reset_rows rows;
 
 	assert_true(
-		reset_read_csv(case_text("R-second-offset-column.csv"), "g", fl->ar, &rows, NULL));
+		reset_read_csv("topic,partition,offset,lag\nt0,0,17,3", "g", fl->ar, &rows, NULL));
 	assert_string_equal(rows.column, "offset");
 	assert_string_equal(read_csv(case_text("R-consumer-offset-heading.csv")), "t0-0=17 ");
 	assert_non_null(strstr(read_csv(case_text("R-same-heading-twice.csv")), "two columns"));
 	assert_non_null(strstr(read_csv("topic,topic,partition,offset\nt0,t1,0,1"), "two columns"));
+}
+
+static void two_columns_of_numbers_that_could_be_meant_are_refused(void **unused)
+{
+	static const char *const texts[] = {
+		"Topic,Partition,Current Offset,Reset To\nt0,0,17,120",
+		"Topic,Partition,Offset,Desired Offset\nt0,0,17,120",
+		"Topic,Partition,Target Offset,Desired Offset\nt0,0,17,120",
+		"Topic;Partition;Rewind;Offset\nt0;0;17;17\nt0;1;1.200;17",
+		"Topic,Partition,Current Offset,Lag,Wanted\nt0,0,-,-,120\nt0,1,17,3,",
+		"Topic  Partition  Current Offset  Start From\nt0  0  17  120",
+	};
+
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
+		if (!strstr(read_csv(texts[i]), "which column has the new offsets"))
+			fail_msg("%s: %s", texts[i], read_csv(texts[i]));
+	assert_string_equal(read_csv(case_text("R-second-offset-column.csv")),
+		"line 2: which column has the new offsets, \"offset\" or \"reset to\"? "
+		"Give that column the heading \"new offset\"");
+}
+
+static void a_column_that_cannot_be_meant_leaves_no_doubt(void **unused)
+{
+	static const char *const texts[] = {
+		"Topic,Partition,Offset,Desired Offset,New Offset\nt0,0,40,50,17",
+		"Topic,Partition,Current Offset,Ticket,Target\nt0,0,40,4711,17",
+		"Topic,Partition,Current Offset,Reset To\nt0,0,17,17",
+		"Topic,Partition,Offset,Note,Date\nt0,0,17,ask Kim,2026-01-02",
+		",Topic,Partition,Offset,Log Start,High Watermark,Total Lag\n1,t0,0,17,5,120,103",
+		("GROUP  TOPIC  PARTITION  LEADER-EPOCH  CURRENT-OFFSET  LOG-END-OFFSET  LAG  "
+		 "HOST\n"
+		 "billing  t0  0  4  17  120  103  10.0.0.7"),
+		"Group,Topic,Partition,Offset,Reset To\naudit,t0,0,1,2\nbilling,t0,0,17,",
+	};
+
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
+		assert_string_equal(read_csv(texts[i]), "t0-0=17 ");
 }
 
 static void a_file_has_a_limit_of_offsets(void **state)
@@ -378,6 +415,8 @@ UNIT_MAIN()
 		TEST(a_file_that_could_be_misread_is_refused),
 		TEST(our_own_listing_and_a_quoted_separator_are_read),
 		TEST(the_chosen_column_is_named_unless_it_has_a_namesake),
+		TEST(two_columns_of_numbers_that_could_be_meant_are_refused),
+		TEST(a_column_that_cannot_be_meant_leaves_no_doubt),
 		TEST(a_file_has_a_limit_of_offsets),
 		TEST(a_file_has_a_limit_of_lines),
 		TEST(a_target_that_retention_reaches_soon_is_noticed),
