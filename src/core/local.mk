@@ -351,6 +351,7 @@ libcore_a_SOURCES = \
 	src/core/rates/dates.c \
 	src/core/rates/filling.c \
 	src/core/rates/full_dirs.c \
+	src/core/rates/in_step.c \
 	src/core/rates/overdue.c \
 	src/core/rates/rates.c \
 	src/core/rates/rates_parts.h \

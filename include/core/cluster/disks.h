@@ -138,6 +138,7 @@ struct replica_growth {
 	bool is_estimate, has_shrunk;
 	bool is_copy;                /* it isn't in sync */
 	bool is_resting;             /* its size hasn't changed in WINDOW_RECENT */
+	bool is_in_step;             /* most replicas of its topic have its size and its rate */
 };
 
 /* How fast a broker receives new replicas without a throttle. */

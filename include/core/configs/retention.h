@@ -30,6 +30,8 @@ int64_t retention_limit(const char *text, int64_t unit);
 int64_t retention_default(const struct broker *br, const char *key);
 /* The broker's setting that has this value, such as "log.retention.hours". */
 const char *retention_default_key(const struct broker *br, const char *key);
+/* For how long the cleaner spares a record (min.compaction.lag.ms). 0 if that is unknown. */
+dur_ms compaction_lag(const struct topic *tp, const struct broker *br);
 /* Kafka's default if the setting is unknown. */
 dur_ms retention_check_interval(const struct broker *br);
 

@@ -154,6 +154,15 @@ enum know topic_remote_data(const struct cluster *cl, const struct topic *tp)
 	return KNOW_ABSENT;
 }
 
+dur_ms compaction_lag(const struct topic *tp, const struct broker *br)
+{
+	const char *text = kafka_config_find(&tp->config, "min.compaction.lag.ms");
+
+	if (!text)
+		text = broker_setting(br, "log.cleaner.min.compaction.lag.ms");
+	return known_or(retention_limit(text, 1), 0);
+}
+
 dur_ms retention_check_interval(const struct broker *br)
 {
 	dur_ms interval = broker_limit(br, "log.retention.check.interval.ms", 1);

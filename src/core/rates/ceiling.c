@@ -4,7 +4,7 @@
  *
  *   size limit   the limit
  *   time limit   the records that haven't expired by then, and the new ones
- *   compaction   the size at which the cleaner came last
+ *   compaction   the size at which the cleaner came last, and at least the records of its lag
  *
  * Retention also keeps a segment, and what is written until its next check. A replica that stays
  * above a ceiling has disproved it, and loses it.
@@ -73,8 +73,11 @@ static double next_cleaning(const struct growing_log *log)
 	double latest = 2 *
 		((double)log->growth->retention.peak + segment +
 			written_in(log->per_s, CLEANER_PAUSE_MS));
+	double uncleanable = written_in(log->per_s, compaction_lag(log->tp, log->br));
 
-	return log->size > latest ? HUGE_VAL : 2 * log->size + segment;
+	if (log->size > latest)
+		return HUGE_VAL;
+	return most(2 * log->size, uncleanable) + segment;
 }
 
 /* ---- retention ---- */
@@ -103,7 +106,7 @@ static double time_ceiling(const struct rise *rise, dur_ms time)
 	if (share >= 1)
 		return written_in(rise->per_s, rise->limits.ms + rise->check_interval) + extra;
 	if (rise->is_held) /* its present size includes such an extra */
-		extra *= share;
+		extra = most(extra * share, rise->least_extra);
 	return rise->size * (1 - share) + written_in(rise->per_s, time) + extra;
 }
 
@@ -133,6 +136,20 @@ static bool is_untrimmed(const struct growing_log *log)
 		log->offsets->range.start == 0;
 }
 
+/*
+ * What the replica can gain before its oldest segment expires. A follower may still have records
+ * that its leader has deleted, so the rate gives a second estimate of the expired bytes.
+ */
+static double rest_of_segment(const struct rise *rise, double per_s)
+{
+	static const double certain_share = 0.95; /* the rate is an estimate */
+	wall_ms oldest = { rise->now.ms - rise->limits.ms };
+	double by_dates = rise->size * dates_share_expired(rise->dated, oldest, rise->now);
+	double by_rate = rise->size - certain_share * written_in(per_s, rise->limits.ms);
+
+	return most(rise->segment - most(by_dates, by_rate), 0);
+}
+
 static void add_retention(struct rise *rise, const struct growing_log *log)
 {
 	const struct partition_log *offsets = log->offsets;
@@ -143,11 +160,14 @@ static void add_retention(struct rise *rise, const struct growing_log *log)
 	rise->check_interval = log->check_interval;
 	rise->segment = segment_size(&log->limits, rise->per_s);
 	rise->is_held = !is_untrimmed(log);
-	/* New logs fill their segments in step. Old logs have drifted apart. */
-	rise->segment_share = rise->is_held ? 0.5 : 1;
+	rise->is_in_step = log->growth->is_in_step;
+	/* New logs fill their segments in step. Most old logs have drifted apart. */
+	rise->segment_share = rise->is_held && !rise->is_in_step ? 0.5 : 1;
 	if (offsets && offsets->dates && offsets->dates->n > 0)
 		rise->dated = offsets;
 	rise->now = log->br->disks_seen;
+	if (rise->is_in_step && rise->dated && log_has_time_limit(log) && !log->is_tiered)
+		rise->least_extra = rest_of_segment(rise, log->per_s);
 }
 
 struct rise rise_of(const struct growing_log *log, double per_s)

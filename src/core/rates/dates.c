@@ -192,10 +192,24 @@ static double offset_at(const struct log_dates *dates, struct offset_sample last
 	return (double)before.offset + share * (double)(after.offset - before.offset);
 }
 
+static struct offset_sample last_of(const struct partition_log *log, wall_ms now)
+{
+	int64_t end = larger(log->range.end, log->dates->range.end);
+
+	return (struct offset_sample){ .at = now, .offset = end };
+}
+
+double dates_share_expired(const struct partition_log *log, wall_ms time, wall_ms now)
+{
+	struct offset_sample last = last_of(log, now);
+	double n_expired = offset_at(log->dates, last, time) - (double)log->range.start;
+
+	return most(n_expired, 0) / most((double)(last.offset - log->range.start), 1);
+}
+
 double dates_share_before(const struct partition_log *log, wall_ms from, wall_ms to, wall_ms now)
 {
-	struct offset_sample last = { .at = now,
-		.offset = larger(log->range.end, log->dates->range.end) };
+	struct offset_sample last = last_of(log, now);
 	double first = most(offset_at(log->dates, last, from), (double)log->range.start);
 	double n = (double)last.offset - first;
 

@@ -115,18 +115,30 @@ static dur_ms time_to_take(struct dir_future *future, double bytes, dur_ms horiz
 	return early;
 }
 
+/* Replicas in step can fill the log dir before retention deletes a segment of any of them. */
+static double net_rate(const struct disk_dir *dir, const struct rise *rise)
+{
+	bool fills_first = rise->is_in_step && dir->until_full >= 0 && dir->until_full != NEVER_MS;
+
+	if (!fills_first)
+		return rise_net_rate(rise);
+	dur_ms time = dur_longer(dir->until_full, 1);
+
+	return most(rise_net_rate(rise), rise_after(rise, time) / written_in(1, time));
+}
+
 static void forecast_dir(struct disk_dir *dir, struct dir_future *future)
 {
 	int64_t room = disk_dir_space(dir).usable;
 
-	dir->growth_per_s = 0;
-	for (size_t i = 0; i < future->n; i++)
-		dir->growth_per_s += rise_net_rate(&future->v[i]);
 	dir->may_fill =
 		room >= 0 && written_in(dir->written_per_s, (dur_ms)2 * FILLING_MS) > (double)room;
 	dir->until_full = -1;
 	if (room >= 0 && !future->lacks_limits)
 		dir->until_full = time_to_take(future, (double)room, (dur_ms)YEARS_MS);
+	dir->growth_per_s = 0;
+	for (size_t i = 0; i < future->n; i++)
+		dir->growth_per_s += net_rate(dir, &future->v[i]);
 }
 
 /* ---- the alarm ---- */
@@ -270,6 +282,7 @@ void forecast_dirs(const struct cluster *cl, const struct broker *br)
 	struct growing_log log = growing_log_begin(cl, br);
 
 	begin_dirs(ds);
+	mark_replicas_in_step(cl, br);
 	for (size_t i = 0; i < ds->n_growing; i++) {
 		struct replica_growth *growth = &ds->growing[i];
 

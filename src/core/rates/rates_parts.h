@@ -59,6 +59,8 @@ struct rise {
 	double segment;
 	double segment_share; /* that the replica has on top of its limit */
 	bool is_held;         /* retention has begun to delete, or may have */
+	bool is_in_step;      /* with the other replicas of its topic */
+	double least_extra;   /* the bytes that it will soon have on top of its time limit */
 
 	const struct partition_log *dated; /* NULL: the ages of its records are unknown */
 	wall_ms now;
@@ -71,6 +73,11 @@ struct rise rise_up_to(const struct disk_replica *re, double per_s, double most_
 double rise_after(const struct rise *rise, dur_ms time);
 /* What is written, minus what retention deletes in the near future. */
 double rise_net_rate(const struct rise *rise);
+
+/* ---- in_step.c ---- */
+
+/* Sets `is_in_step` of each growing replica. */
+void mark_replicas_in_step(const struct cluster *cl, const struct broker *br);
 
 /* ---- overdue.c ---- */
 
@@ -89,5 +96,7 @@ void dates_take(const struct growing_log *log);
 bool log_lacks_dates(const struct growing_log *log);
 /* The records from `from` on, of which the result is the share that is older than `to`. */
 double dates_share_before(const struct partition_log *log, wall_ms from, wall_ms to, wall_ms now);
+/* The share of all records that are older than `time`, which must not be before the first date. */
+double dates_share_expired(const struct partition_log *log, wall_ms time, wall_ms now);
 
 #endif

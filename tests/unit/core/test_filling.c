@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "core/rates/full_dirs.h"
 #include "core/rates/rates.h"
 #include "tests/lib/fixture_traffic.h"
@@ -22,7 +23,7 @@ enum { HISTORIES = 20, RECORD = 1000, CLEANER_PAUSE_S = 15, REPORT_S = 10, SAMPL
 enum { FAULT_S = 3600, END_S = 7800 };
 
 enum cleanup { BY_TIME = 1, BY_SIZE = 2, BY_KEY = 4 };
-enum fault { NO_FAULT, BACKFILL, SURGE, NO_DELETIONS, NEW_KEYS };
+enum fault { NO_FAULT, BACKFILL, SURGE, NO_DELETIONS, NEW_KEYS, EMPTIED };
 
 /* Sizes are in records. */
 static struct history {
@@ -30,7 +31,8 @@ static struct history {
 	enum fault fault;
 	bool is_tiered, is_new; /* a new topic has no writes before the fault */
 	int check_s, limit_s, limit, segment_s, segment, keys;
-	int per_s[FLOW_PARTITIONS];
+	int lag_s; /* min.compaction.lag.ms */
+	int per_s[FLOW_PARTITIONS], first_write_s[FLOW_PARTITIONS];
 	struct {
 		int written, start, size;
 	} at[END_S][FLOW_PARTITIONS];
@@ -61,6 +63,10 @@ static int writes_at(int partition, int second)
 {
 	int usual = hi.per_s[partition] * between(90, 110) / 100;
 
+	if (second < hi.first_write_s[partition])
+		return 0;
+	if (hi.fault == EMPTIED && second < FAULT_S)
+		return second < 600 ? usual : 0;
 	if (second < FAULT_S)
 		return hi.is_new ? 0 : usual;
 	if (hi.fault == BACKFILL && second < FAULT_S + 20)
@@ -89,6 +95,11 @@ static void append(struct model_log *log, int n, int second)
 
 static void delete_segments(struct model_log *log, int second)
 {
+	const struct model_segment *active = &log->v[log->active];
+
+	/* Kafka closes an active segment that has expired, and so empties the log. */
+	if ((hi.cleanup & BY_TIME) && active->size > 0 && second - active->last_s > hi.limit_s)
+		log->active++;
 	for (; log->oldest < log->active; log->oldest++) {
 		const struct model_segment *oldest = &log->v[log->oldest];
 		bool is_expired = (hi.cleanup & BY_TIME) && second - oldest->last_s > hi.limit_s;
@@ -102,10 +113,13 @@ static void delete_segments(struct model_log *log, int second)
 	}
 }
 
-static void compact(struct model_log *log)
+/* The cleaner neither counts nor cleans a segment with a record that is newer than the lag. */
+static void compact(struct model_log *log, int second)
 {
 	int closed = log->size - log->v[log->active].size;
 
+	for (int i = log->active - 1; i >= 0 && second - log->v[i].last_s < hi.lag_s; i--)
+		closed -= log->v[i].size;
 	if (closed <= 2 * log->clean)
 		return;
 	log->clean = closed < log->keys ? closed : log->keys;
@@ -127,7 +141,7 @@ static void compute_log(int partition, int check_phase)
 		if (second % hi.check_s == check_phase && fault != NO_DELETIONS)
 			delete_segments(log, second);
 		if ((hi.cleanup & BY_KEY) && second % CLEANER_PAUSE_S == 0)
-			compact(log);
+			compact(log, second);
 		hi.at[second][partition].written = n;
 		hi.at[second][partition].start = log->start;
 		hi.at[second][partition].size = log->size;
@@ -135,7 +149,7 @@ static void compute_log(int partition, int check_phase)
 	mem_free(&log);
 }
 
-static void make_history(unsigned cleanup, enum fault fault)
+static void choose_settings(unsigned cleanup, enum fault fault)
 {
 	static const int checks[] = { 30, 60, 300 };
 
@@ -149,14 +163,53 @@ static void make_history(unsigned cleanup, enum fault fault)
 	hi.keys = between(5000, 20000);
 	hi.segment = between(2000, 10000);
 	hi.segment_s = 7 * 24 * 3600;
+	hi.lag_s = 0;
 	if (!(cleanup & BY_SIZE) && between(0, 2) == 0) {
 		hi.segment = 1000000;
 		hi.segment_s = between(30, 100);
 	}
+}
+
+static void compute_uneven_logs(void)
+{
 	int check_phase = between(0, hi.check_s - 1);
 
 	for (int i = 0; i < FLOW_PARTITIONS; i++) {
 		hi.per_s[i] = between(70, 200);
+		hi.first_write_s[i] = 0;
+		compute_log(i, check_phase);
+	}
+}
+
+static void make_history(unsigned cleanup, enum fault fault)
+{
+	choose_settings(cleanup, fault);
+	compute_uneven_logs();
+}
+
+static void make_lagged_history(int lag_s, bool is_new)
+{
+	choose_settings(BY_KEY, NO_FAULT);
+	hi.is_new = is_new;
+	hi.lag_s = lag_s;
+	compute_uneven_logs();
+}
+
+/* Even writes, and segments that are a large part of the log. Only EMPTIED logs are in step. */
+static void make_even_history(enum fault fault)
+{
+	int per_s = between(70, 200), fill_s = between(900, 1200);
+
+	choose_settings(between(0, 1) ? BY_TIME : BY_TIME | BY_SIZE, fault);
+	hi.is_tiered = false;
+	hi.check_s = 30;
+	hi.segment = per_s * fill_s;
+	hi.segment_s = 7 * 24 * 3600;
+	int check_phase = between(0, hi.check_s - 1);
+
+	for (int i = 0; i < FLOW_PARTITIONS; i++) {
+		hi.per_s[i] = per_s;
+		hi.first_write_s[i] = fault == EMPTIED ? 0 : i * fill_s / FLOW_PARTITIONS;
 		compute_log(i, check_phase);
 	}
 }
@@ -188,10 +241,11 @@ static const char *overrides(struct arena *ar)
 
 	return arena_printf(ar,
 		"cleanup.policy=%s remote.storage.enable=%s %sretention.ms=%d %sretention.bytes=%d "
-		"segment.bytes=%d segment.ms=%d000",
+		"segment.bytes=%d segment.ms=%d000 min.compaction.lag.ms=%d",
 		hi.cleanup == BY_KEY ? "compact" : "delete", hi.is_tiered ? "true" : "false", local,
 		hi.cleanup & BY_TIME ? hi.limit_s * 1000 : -1, local,
-		hi.cleanup & BY_SIZE ? hi.limit * RECORD : -1, hi.segment * RECORD, hi.segment_s);
+		hi.cleanup & BY_SIZE ? hi.limit * RECORD : -1, hi.segment * RECORD, hi.segment_s,
+		hi.lag_s * 1000);
 }
 
 static void report(struct flow *fl, int64_t volume)
@@ -243,6 +297,8 @@ static void check_watcher(struct expectation ex)
 				 "each %d s; %s",
 				ex.begin, second, dir->alarm.by_time, dir->alarm.percent,
 				dir->overdue != NULL, hi.check_s, overrides(fl->ar));
+		if (second == ex.end && ex.level == DIR_CRITICAL && hi.fault == EMPTIED)
+			assert_true(dir->growth_per_s > 0);
 	}
 	flow_free(&fl);
 }
@@ -360,6 +416,57 @@ static void a_compacted_log_with_only_new_keys_is_critical(void **unused)
 	}
 }
 
+static void an_emptied_topic_whose_segments_fill_in_step_is_critical(void **unused)
+{
+	for (int i = 0; i < HISTORIES; i++) {
+		make_even_history(EMPTIED);
+		int held_s = hi.limit_s, fill_s = hi.segment / hi.per_s[0];
+
+		if (hi.cleanup & BY_SIZE)
+			held_s = MIN(held_s, hi.limit / hi.per_s[0]);
+		struct expectation ex = full_at(FAULT_S + held_s + fill_s * 3 / 4);
+
+		ex.begin = ex.from - 300;
+		check_both(ex);
+	}
+}
+
+static void segments_in_step_that_fit_raise_no_alarm(void **unused)
+{
+	for (int i = 0; i < HISTORIES; i++) {
+		make_even_history(EMPTIED);
+		int begin = FAULT_S + between(0, 3200);
+
+		check_both(no_alarm(begin, begin));
+	}
+}
+
+static void even_writes_to_segments_out_of_step_raise_no_alarm(void **unused)
+{
+	for (int i = 0; i < HISTORIES; i++) {
+		make_even_history(NO_FAULT);
+		int begin = between(4500, 6500);
+
+		check_both(no_alarm(begin, begin));
+	}
+}
+
+static void a_log_that_the_cleaner_may_not_clean_yet_is_critical(void **unused)
+{
+	for (int i = 0; i < HISTORIES; i++) {
+		make_lagged_history(24 * 3600, true);
+		check_both(full_at(FAULT_S + between(360, 500)));
+	}
+}
+
+static void a_log_that_the_cleaner_holds_after_its_lag_raises_no_alarm(void **unused)
+{
+	for (int i = 0; i < HISTORIES; i++) {
+		make_lagged_history(between(300, 1500), false);
+		check_watcher(no_alarm(FAULT_S - 600, FAULT_S));
+	}
+}
+
 static int set_up(void **unused)
 {
 	random_state = seed_state();
@@ -379,6 +486,11 @@ UNIT_MAIN()
 		TEST(a_surge_that_retention_cannot_hold_is_critical),
 		TEST(failing_uploads_or_deletions_are_critical),
 		TEST(a_compacted_log_with_only_new_keys_is_critical),
+		TEST(an_emptied_topic_whose_segments_fill_in_step_is_critical),
+		TEST(segments_in_step_that_fit_raise_no_alarm),
+		TEST(even_writes_to_segments_out_of_step_raise_no_alarm),
+		TEST(a_log_that_the_cleaner_may_not_clean_yet_is_critical),
+		TEST(a_log_that_the_cleaner_holds_after_its_lag_raises_no_alarm),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
