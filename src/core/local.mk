@@ -432,6 +432,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/outflow.c \
 	src/core/run/driver/pace.c \
 	src/core/run/driver/rates.c \
+	src/core/run/driver/recheck.c \
 	src/core/run/driver/requests.c \
 	src/core/run/driver/schedule.c \
 	src/core/run/driver/schedule.h \

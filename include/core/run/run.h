@@ -55,6 +55,7 @@ struct run_part {
 	bool is_accepted;     /* the controller has accepted the reassignment */
 	bool has_arrived;     /* the replica list has been as planned */
 	bool reuses_old_copy; /* the check has accepted an old copy on a target */
+	bool accepts_loss;    /* the operator has accepted that its topic loses records */
 	/* The run may have moved the leader from the first original replica, before the copy. */
 	bool has_moved_leader;
 };
@@ -175,6 +176,7 @@ struct run {
 	bool has_open_order;         /* an order is saved, but not in force on the brokers yet */
 	bool only_cancels;           /* from run_new_cancel */
 	bool refuses_outages;        /* unless accepted; false in runs before version 6 */
+	bool refuses_losses;         /* the same for lost records, and version 9 */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
 	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
 	bool is_unconfirmed;    /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */

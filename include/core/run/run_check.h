@@ -35,7 +35,7 @@ struct comparison run_compare(
 
 struct plan_check;
 
-/* Records in the transcript of a new run that the operator has accepted a loss of records. */
+/* Records in a new run and its transcript which topics the operator allows to lose records. */
 void run_note_accepted_loss(struct run *run, const struct plan_check *ck, wall_ms now);
 
 #endif

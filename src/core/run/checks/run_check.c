@@ -171,11 +171,26 @@ void run_check_start(
 	plan_free(&moving);
 }
 
+static void accept_loss(struct run *run, const char *topic)
+{
+	const struct run_part *first = run_find_topic(run, topic);
+
+	if (!first)
+		return;
+	for (size_t i = (size_t)(first - run->parts); i < run->n_parts; i++) {
+		if (!str_same(run->parts[i].target.topic, topic))
+			break;
+		run->parts[i].accepts_loss = true;
+	}
+}
+
 void run_note_accepted_loss(struct run *run, const struct plan_check *ck, wall_ms now)
 {
 	struct arena *ar = arena_new(0);
 	struct plan_losses losses = plan_losses_of(ck, ar);
 
+	for (size_t i = 0; i < losses.n; i++)
+		accept_loss(run, losses.v[i].topic);
 	if (losses.n > 0)
 		run_note(run, now, SEVERITY_WARNING,
 			"You accepted the loss of records in %s of %s%s. An undo doesn't restore "

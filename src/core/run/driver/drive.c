@@ -85,6 +85,13 @@ void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part)
 	run_note(run, dr->wall, SEVERITY_WARNING, "kafops sends no more partitions.");
 }
 
+const struct broker_defaults *drive_defaults(struct driver *dr)
+{
+	if (!dr->defaults)
+		dr->defaults = defaults_new(dr->cl);
+	return dr->defaults;
+}
+
 struct broker_memo *drive_broker(struct driver *dr, int32_t id)
 {
 	size_t at = lower_bound(i, dr->n_brokers, dr->brokers[i]->id < id);

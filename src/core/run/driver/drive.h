@@ -89,8 +89,9 @@ struct task {
 	bool lacks_throttle;
 	bool is_put_back;
 	bool is_outage_noted;
-	mono_ms outage_since;  /* the facts show that the move stops clients */
-	bool has_tried_cancel; /* to end that outage */
+	mono_ms outage_since;             /* the facts show that the move stops clients */
+	bool has_tried_cancel;            /* to end that outage */
+	bool needs_config, needs_offsets; /* in this step, to compare brokers that differ */
 	struct early_election early;
 	struct dir_task dirs[];
 };
@@ -180,7 +181,9 @@ struct broker_memo {
 	bool shares_rate;           /* another run or tool also uses its follower rate */
 	bool was_up, was_reachable; /* since the gates were set */
 	bool is_noted_down;
-	int64_t arrived; /* bytes that its last report may lack */
+	mono_ms away_at;            /* the last step in which it may have been restarting */
+	uint32_t noted_differences; /* a bit for each default that the transcript has named */
+	int64_t arrived;            /* bytes that its last report may lack */
 	mono_ms arrived_at;
 	int64_t future_bytes; /* of all moves between its log dirs, at future_asked */
 	mono_ms slow_at;      /* when it was last seen to apply a config late */
@@ -307,6 +310,8 @@ void drive_note_part(
 	struct driver *dr, const struct run_part *part, enum severity severity, const char *text);
 void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part);
 struct broker_memo *drive_broker(struct driver *dr, int32_t id);
+/* Valid until the next step. */
+const struct broker_defaults *drive_defaults(struct driver *dr);
 /* Takes an item that was sent or left out. True: it has, or may have, taken effect. */
 bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it);
 
@@ -404,6 +409,12 @@ void early_election_note_answer(struct driver *dr, struct task *task, bool may_h
 /* After a cancel has restored the list. True: nothing remains to be done. */
 bool early_election_undo(struct driver *dr, struct task *task);
 void early_election_add_needs(const struct driver *dr, struct need_list *needs);
+
+/* recheck.c. Call it in each step, also while the data is stale. */
+void recheck_watch_brokers(struct driver *dr);
+/* False: the waiting partition needs more facts, or has failed because it would lose records. */
+bool recheck_allows(struct driver *dr, struct task *task);
+void recheck_add_needs(const struct driver *dr, struct need_list *needs);
 
 /* dirs.c: the same for its log dirs. True: nothing remains to be done. */
 bool dirs_place(struct driver *dr, struct task *task);

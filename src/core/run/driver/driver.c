@@ -423,6 +423,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	if (dr->run->ended_at.ms)
 		return NULL;
 	watch_cluster(dr);
+	recheck_watch_brokers(dr);
 	const char *halted = why_halted(dr);
 
 	if (halted) {

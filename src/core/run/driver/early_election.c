@@ -15,9 +15,7 @@ enum { OFFSETS_MS = 30000 }; /* the wait for the offsets of a replica that is sm
 
 static enum succession judge(struct driver *dr, struct task *task, int32_t broker, mono_ms since)
 {
-	if (!dr->defaults)
-		dr->defaults = defaults_new(dr->cl);
-	struct newcomer nc = newcomer_of(dr->defaults, task->tp, task->pt, broker);
+	struct newcomer nc = newcomer_of(drive_defaults(dr), task->tp, task->pt, broker);
 	enum succession verdict = succession_of(&nc);
 
 	if (verdict != SUCCESSION_UNCHECKED)

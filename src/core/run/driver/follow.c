@@ -29,7 +29,8 @@ static void follow_waiting(struct driver *dr, struct task *task)
 		drive_end(dr, task->part, PART_CANCELLED, NULL);
 	else if (dr->run->mode != RUN_ACTIVE || gates_of_task(dr, task))
 		task->is_put_back = true;
-	else if (dirs_place(dr, task) && follow_require(task, NEED_START))
+	else if (recheck_allows(dr, task) && dirs_place(dr, task) &&
+		follow_require(task, NEED_START))
 		drive_end(dr, task->part,
 			task->attempt.has_server_error ? PART_FAILED : PART_REFUSED,
 			task->attempt.error);
@@ -410,6 +411,7 @@ void follow_task(struct driver *dr, struct task *task)
 	task->need = NEED_NOTHING;
 	task->holds_slot = true;
 	task->lacks_throttle = false;
+	task->needs_config = task->needs_offsets = false;
 	for (size_t i = 0; i < part->target.n_replicas; i++)
 		task->dirs[i].need = DIR_NOTHING;
 	if (!follow_look_up(dr, task))

@@ -128,6 +128,7 @@ void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need
 	if (dr->sizes_from.ms)
 		need_add(needs, (struct need){ .sizes_from = dr->sizes_from });
 	early_election_add_needs(dr, needs);
+	recheck_add_needs(dr, needs);
 	if (!behaviour_of(dr->cl)->is_polled)
 		return;
 	for (size_t i = 0; i < dr->n_tasks; i++)
