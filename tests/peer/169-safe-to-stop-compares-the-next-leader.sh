@@ -70,12 +70,17 @@ clips '{logs: {"2": {size: 1000000}}}'
 is 'a follower that is only smaller is safe' "$(verdict 1)" "$safe"
 clips '{logs: {"2": {start: 484}}}'
 is 'a follower that has deleted under earlier settings is not' "$(verdict 1)" "$loses"
-for config in '"cleanup.policy": "compact"' '"remote.storage.enable": "true"' '"retention.ms": "60000"'; do
+for config in '"cleanup.policy": "compact"' '"remote.storage.enable": "true"' '"retention.ms": "60000"' \
+    '"retention.bytes": "1000000"'; do
     given "{topics: {clips: {configs: {$config}}}}"
     is "... unless the topic has $config" "$(verdict 1)" "$safe"
     given '{topics: {clips: {configs: {"*": null}}}}'
 done
 
+inject '{request: "offsets", fail: 29}'
+is '... or the login may not read offsets' "$(verdict 1)" "$safe"
+ok '... which is a note' warns 'Not checked: whether broker 2 has already deleted records'
+no_faults
 inject '{request: "dirs", broker: 2, fail: 31}'
 is '... and unknown sizes are a note' "$(verdict 1)" "$safe"
 ok '... which names the broker' warns 'log dirs of broker 2 are unknown'
