@@ -13,7 +13,8 @@ if [ $# = 0 ]; then
     status=0
     for version in ${STOP_VERSIONS:-2.5.1 3.9.1 4.4.0}; do
         # shellcheck disable=SC2086  # several words
-        bash "$0" "$version" ${STOP_SCENARIOS:-restart restart-alone killed random-topics careless-restart} || status=1
+        bash "$0" "$version" ${STOP_SCENARIOS:-restart restart-alone killed shorter-retention removed-listener \
+            random-topics careless-restart} || status=1
     done
     exit "$status"
 fi
@@ -82,6 +83,16 @@ sample()
 
 bytes_written() { cat "$BROKER1_DIR"/d[12]/orders-*/*.log 2>/dev/null | wc -c; }
 
+# new_settings BROKER: prints KEY=VALUE for each setting that a restart changes. A scenario sets $rollout.
+new_settings() { [ -z "${rollout:-}" ] || "$rollout" "$1"; }
+
+start_again()
+{
+    local setting options=()
+    for setting in $(new_settings "$1"); do options+=(--set "$1:$setting"); done
+    sandbox start-broker "$1" "${options[@]}"
+}
+
 # run_loop MODE LOOP: sets $status, $n_answered, $n_under and $grown.
 # shellcheck disable=SC2317  # the loop calls these functions
 run_loop()
@@ -94,7 +105,7 @@ run_loop()
     (
         kafops() { in_mode "$mode" "$@"; }
         # As systemctl does, it returns before the broker is ready.
-        ssh() { sandbox stop-broker "${1#kafka}" && { sandbox start-broker "${1#kafka}" & }; }
+        ssh() { sandbox stop-broker "${1#kafka}" && { start_again "${1#kafka}" & }; }
         trap wait EXIT
         eval "$2"
     ) >"$scratch/loop.log" 2>&1
@@ -154,6 +165,85 @@ scenario_careless_restart()
     run_loop "${modes[0]}" "$(manual_loop | grep -v '^ *kafops ')"
     ok 'the same loop without kafops has partitions under min ISR' test "$n_under" -gt 0
     report - careless-restart "$figures"
+}
+
+# ---- a rolling restart that changes the brokers ----
+
+# roll BROKERS [OPTION]: the loop of the manual, for these brokers.
+roll()
+{
+    run_loop "${modes[0]}" "$(manual_loop | sed "s/in 1 2 3/in $1/; s/--wait/& ${2:-}/")"
+    env_again
+}
+
+printed_option() { sed -n 's/^If you .*, use \(--accept.*[^.]\)\.\?$/\1/p' "$scratch/loop.log"; }
+n_clips() { kcat -C -q -e -b "$KAFOPS_BOOTSTRAP" -t clips -f '%o\n' | wc -l; }
+has_lost_clips() { [ "$(n_clips)" -lt 600 ]; }
+
+# shellcheck disable=SC2317  # a value of $rollout
+with_short_retention() { echo log.retention.bytes=1000000 log.retention.check.interval.ms=1000; }
+
+scenario_shorter_retention()
+{
+    local rollout=with_short_retention announced lost
+    must sandbox kafka configs --alter --entity-type topics --entity-name orders --add-config retention.bytes=-1
+    must sandbox make clips 1 @2,1,3 segment.bytes=1048576
+    yes "$(printf %9999s x)" | head -n 600 | must kcat -P -b "$KAFOPS_BOOTSTRAP" -t clips -X batch.num.messages=1
+    roll '1 2 3'
+    is 'the loop ends before a broker with a shorter retention would lead' "$status" 3
+    is '... and a consumer still gets all records' "$(n_clips)" 600
+    ok '... and the answer names the partition' grep -qE '^clips +0 +data-loss +2 +1 ' "$scratch/loop.log"
+    announced=$(sed -n 's/^clips:0: .* about \([0-9]*\) of 600 records.*/\1/p' "$scratch/loop.log")
+    roll '2 3' "$(printed_option)"
+    is 'with the printed option, the loop ends with 0' "$status" 0
+    is '... and no partition was under min ISR' "$n_under" 0
+    poll has_lost_clips
+    lost=$((600 - $(n_clips)))
+    ok '... and a consumer misses at most the announced records' test "$lost" -le "${announced:-0}"
+    report "${modes[0]}" shorter-retention "$lost of 600 records lost, $announced announced"
+    must sandbox kafka topics --delete --topic clips
+}
+
+listeners_of() { sed -n 's/^listeners=//p' "$KAFOPS_SANDBOX_DIR/broker-$1/server.properties"; }
+
+# shellcheck disable=SC2317  # a value of $rollout
+with_listener()
+{
+    echo "listeners=$(listeners_of "$1"),EXTRA://127.0.0.1:0"
+    echo listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,EXTRA:PLAINTEXT
+}
+
+# shellcheck disable=SC2317  # a value of $rollout
+without_listener() { echo "listeners=$(listeners_of "$1" | sed 's/,EXTRA:[^,]*//')"; }
+
+# writes_by_listener SECONDS: through the listener EXTRA of broker 3, whose port only its log has.
+writes_by_listener()
+{
+    local port fixed_ports
+    fixed_ports=$(listeners_of 3 | grep -oE '[0-9]{4,}')
+    port=$(sed -n 's/.*Awaiting socket connections on [^ ]*:\([0-9]*\).*/\1/p' "$BROKER3_DIR/broker.log" |
+        grep -vxF "$fixed_ports" | tail -n 1)
+    echo record | kcat -P -b "127.0.0.1:$port" -t extra -X message.timeout.ms="${1}000" 2>"$scratch/kcat.log"
+}
+
+scenario_removed_listener()
+{
+    local rollout=with_listener option
+    roll '1 2 3'
+    is 'a loop that adds a listener ends with 0' "$status" 0
+    must sandbox make extra 1 @2,1,3
+    rollout=without_listener
+    roll '1 2 3'
+    is 'the loop ends before a broker without the listener would lead' "$status" 3
+    ok '... and a client of that listener can still write' writes_by_listener 60
+    option=$(printed_option)
+    roll 2 "$option"
+    is 'the printed option continues' "$status $n_under" '0 0'
+    ok '... and the client fails, as announced' eval '! writes_by_listener 5'
+    roll 3 "$option"
+    is '... and the loop ends with 0' "$status $n_under" '0 0'
+    report "${modes[0]}" removed-listener "not safe until $option"
+    must sandbox kafka topics --delete --topic extra
 }
 
 # ---- a broker that is dead, but still in the ISR ----
