@@ -58,6 +58,10 @@ both_brokers_stop()
     poll prints 2 eval "cat '$BROKER2_DIR'/d?/replication-offset-checkpoint | grep -cE '^(kept.a|cut) 0 100$'"
     must sandbox kill-broker 2
     poll prints 6 kafka_offline
+    # Each console must see all six before the first rescue.
+    wait_text '6 partitions offline'
+    console_select 0
+    wait_text -E 'Offline +6 '
 
     ok 'the last leader comes first' says "^To lose the least, start broker 2 with its data. Don't start broker 3 yet" rescue
     diag <said.log
@@ -66,7 +70,6 @@ both_brokers_stop()
     must sandbox kafka configs --alter --topic erased --add-config min.insync.replicas=1
     ok 'the recreation announces a stray folder' says 'to a -stray folder' rescue --topic solo
     ok '... and succeeds' rescue_as_printed solo
-    console_select 0
     ok '... and the partition is called emptied' wait_text 'emptied'
 }
 
