@@ -32,6 +32,7 @@ must as ann reassign --operate --execute --reassignment-json-file plan.json --ex
 poll has_requests 'change order orders=' 1
 first=$(run_processes)
 is 'an order to a working driver returns when it is in force' "$(steer bob --control drain --throttle 2MB) $(rate)" '0 1999997'
+ok "... and is in the journal of the account that gave it" grep -qs steer-run bob/kafops/journal
 
 inject '{request: "alter-configs", hold: true}'
 as cid reassign --operate --execute --control drain --pause >replaced.log 2>&1 &
