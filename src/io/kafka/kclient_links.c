@@ -406,8 +406,11 @@ static void let_go_of_bootstrap(struct kclient *kc)
 	for (size_t i = 0; is_up && i < kc->n_links; i++) {
 		struct klink *ln = kc->links[i];
 
-		if (ln->id >= 0 || !ln->conn || ln->is_unlisted || ln->map == LINK_MAP_PENDING || ln->map == LINK_MAP_WRONG ||
-		    kconn_waiting(ln->conn) > 0 || (kc->opt.diagnoses && ln->state == LINK_CONNECTING))
+		if (ln->id >= 0 || ln->is_unlisted)
+			continue;
+		ln->wants_back = false;
+		if (!ln->conn || ln->map == LINK_MAP_PENDING || ln->map == LINK_MAP_WRONG || kconn_waiting(ln->conn) > 0 ||
+		    (kc->opt.diagnoses && ln->state == LINK_CONNECTING) || is_wanted(ln))
 			continue;
 		kconn_free(&ln->conn);
 		schedule_link(kc->polls, ln->id, LINK_NONE, kc->now);
