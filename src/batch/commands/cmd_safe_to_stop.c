@@ -21,7 +21,7 @@ struct stop_job {
 	struct whatif wi;
 	struct whatif_text text; /* in wi.ar */
 	struct effect *rows;     /* those to print; wi owns them */
-	mono_ms unlisted_at;     /* when log dirs and Metadata first differed; {0}: never */
+	mono_ms unlisted_at;     /* when another answer first contradicted Metadata; {0}: never */
 };
 
 static void load(void *ctx, size_t at, struct value *values)
@@ -132,6 +132,18 @@ static void release(struct batch_job *job)
 	mem_free(&job->stop);
 }
 
+/* Metadata lists a topic that the answer about its config doesn't know. */
+static bool misses_topic(const struct batch_job *job)
+{
+	const struct whatif *wi = &job->stop->wi;
+
+	if (wi->doubt != STOP_NO_MIN_ISR)
+		return false;
+	const struct topic *tp = cluster_topic_find(job->cl, wi->doubt_topic);
+
+	return tp && tp->config_asked.ms && tp->config_fact.know == KNOW_UNKNOWN;
+}
+
 static void ask_again(struct batch_job *job)
 {
 	struct stop_job *stop = job->stop;
@@ -140,7 +152,7 @@ static void ask_again(struct batch_job *job)
 
 	batch_date_answer(job);
 	whatif_update(&stop->wi, &stop->question);
-	if (stop->wi.doubt == STOP_UNLISTED && !stop->unlisted_at.ms)
+	if ((stop->wi.doubt == STOP_UNLISTED || misses_topic(job)) && !stop->unlisted_at.ms)
 		stop->unlisted_at = job->mono;
 	bool advises_restart = stop->wi.verdict == STOP_NEVER && job->opt->output != OUTPUT_JSON;
 	const char **topics =
@@ -166,11 +178,14 @@ static bool rechecks_unlisted(const struct batch_job *job)
 {
 	const struct stop_job *stop = job->stop;
 	const struct broker *br = cluster_broker_find(job->cl, stop->wi.doubt_node);
+	bool awaits_metadata =
+		evidence_since(job->cl, EVIDENCE_SOURCE, stop->unlisted_at).gap == GAP_PENDING;
 
+	if (misses_topic(job))
+		return awaits_metadata;
 	if (stop->wi.doubt != STOP_UNLISTED || !br || cluster_broker_accepts(br) != KNOW_PRESENT)
 		return false;
-	return br->disks_asked.ms < stop->unlisted_at.ms ||
-		evidence_since(job->cl, EVIDENCE_SOURCE, stop->unlisted_at).gap == GAP_PENDING;
+	return br->disks_asked.ms < stop->unlisted_at.ms || awaits_metadata;
 }
 
 /* Answers that can change the verdict are on their way. */
