@@ -288,9 +288,7 @@ dur_ms kasks_unanswered_for(const struct klink *ln)
 {
 	const struct kask *as = ln->state == LINK_UP ? oldest_out(ln) : NULL;
 
-	if (!as || kconn_is_hearing(ln->conn))
-		return 0;
-	return mono_since(ln->kc->now, mono_latest(as->asked, ln->last_answer));
+	return as ? mono_since(ln->kc->now, mono_latest(as->asked, kconn_heard(ln->conn))) : 0;
 }
 
 bool kasks_is_held_by_controller(const struct klink *ln)
@@ -326,7 +324,8 @@ static dur_ms expected(const struct klink *ln, const struct kask *as)
 
 static dur_ms silence_limit(const struct klink *ln, const struct kask *as)
 {
-	dur_ms own = as == &ln->ping ? 0 : poll_types[as->kind]->silent;
+	bool has_own = as != &ln->ping && !kconn_is_hearing(ln->conn);
+	dur_ms own = has_own ? poll_types[as->kind]->silent : 0;
 
 	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST, own ? own : ln->kc->times.silent);
 }
@@ -369,9 +368,9 @@ mono_ms kasks_silent_at(const struct klink *ln)
 		from = mono_latest(ln->listened, ln->kc->first_report);
 		return (mono_ms){ from.ms + ln->kc->times.silent };
 	}
-	if (!as || expected(ln, as) < 0 || kconn_is_hearing(ln->conn))
+	if (!as || expected(ln, as) < 0)
 		return (mono_ms){ 0 };
-	from = mono_latest(mono_latest(as->asked, ln->last_answer), ln->listened);
+	from = mono_latest(mono_latest(as->asked, kconn_heard(ln->conn)), ln->listened);
 	return (mono_ms){ from.ms + silence_limit(ln, as) };
 }
 

@@ -315,6 +315,11 @@ bool kconn_is_hearing(const struct kconn *kc)
 	return kc->n_in > 0;
 }
 
+mono_ms kconn_heard(const struct kconn *kc)
+{
+	return kc->heard;
+}
+
 void kconn_limit_delivery(struct kconn *kc, dur_ms limit_ms)
 {
 	net_limit_delivery(kc->net, limit_ms);

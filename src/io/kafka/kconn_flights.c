@@ -246,6 +246,7 @@ bool kconn_read(struct kconn *kc)
 		if (n == 0)
 			return true;
 		kc->n_in += n;
+		kc->heard = kc->now;
 		if (!on_bytes(kc))
 			return false;
 	}

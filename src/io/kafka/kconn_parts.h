@@ -68,6 +68,7 @@ struct kconn {
 	bool is_who_asked;
 	char who[64];
 	size_t n_who;
+	mono_ms heard;            /* the last bytes of an answer */
 };
 
 /* ---- kconn_flights ---- */
