@@ -26,6 +26,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/behaviour.h \
 	include/core/cluster/cluster.h \
 	include/core/cluster/config_answers.h \
+	include/core/cluster/delays.h \
 	include/core/cluster/disks.h \
 	include/core/cluster/eligible.h \
 	include/core/cluster/error_codes.h \

@@ -197,7 +197,7 @@ enum doubt {
 	DOUBT_NONE,
 	DOUBT_ZOOKEEPER,  /* a request that needs ZooKeeper on the broker is overdue */
 	DOUBT_CONTROLLER, /* no controller answers */
-	DOUBT_NOT_SENT    /* nothing, because kafops can't record such a request and didn't send it */
+	DOUBT_NOT_SENT    /* nothing, because kafops couldn't record the request, or reach a broker with it */
 };
 
 struct event {

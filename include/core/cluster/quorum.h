@@ -7,23 +7,14 @@
 #include <stddef.h>
 
 #include "base/units.h"
+#include "core/cluster/delays.h"
 #include "core/cluster/types/ids.h"
 
 struct cluster;
 struct strbuf;
 
-/* A quiet controller writes a record, the tick, every 500 ms. Voters fetch at least as often. */
-enum {
-	QUORUM_TICK_MS = 500,
-	TICK_MOST_MS = 700,    /* as seen by polls; a change can pass for a tick this long */
-	USUAL_LAG_RECORDS = 2, /* a broker learns the high watermark only with its next fetch */
-	STANDSTILL_CHECK_MS = 1000, /* without a tick for so long, kafops queries the quorum */
-	FIRST_TICK_MS = 1500,       /* a login that may not query it waits so long for a tick */
-	STANDSTILL_MS = 2000,
-	VOTER_LOST_MS = 5000,
-	FORWARDED_DEADLINE_MS = 5000, /* a new controller takes over within 2 to 4 s */
-	FORWARDED_RETRY_MS = 60000 /* a broker retries a forwarded request (BrokerServer.scala) */
-};
+/* A broker learns the high watermark only with its next fetch. */
+enum { USUAL_LAG_RECORDS = 2 };
 
 /* A controller. -1: it hasn't fetched from the current leader. */
 struct voter {

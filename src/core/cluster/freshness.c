@@ -3,13 +3,7 @@
 
 #include "base/err.h"
 
-enum {
-	CACHE_LAG_MS = 500,        /* from the controller to a broker's Metadata, usually */
-	LONG_CACHE_LAG_MS = 60000, /* if the controller's queue for that broker is long */
-	CURRENT_MS = 1000,
-	ISR_DELAY_MS = 62500 /* a leader reports after at most 60 s, and checks every 2.5 s */
-};
-
+enum { CURRENT_MS = 1000 };
 /* Data is recent for this long, plus the time of some readings. NEED_RECENT polls sooner. */
 enum { RECENT_MS = 3000, RECENT_READINGS = 3 };
 

@@ -409,7 +409,7 @@ static void take_doubt(struct model *md, const struct event *ev)
 	bool was_overdue = cl->is_overdue, lacked_controller = cl->lacks_controller;
 
 	if (ev->kind == EV_REASSIGNING)
-		cl->lacks_controller = ev->doubt == DOUBT_CONTROLLER;
+		cl->lacks_controller = ev->doubt != DOUBT_NONE;
 	if (ev->doubt == DOUBT_ZOOKEEPER) {
 		cl->is_overdue = true;
 		md->overdue_kind = ev->kind;

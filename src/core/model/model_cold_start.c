@@ -7,9 +7,6 @@
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
-/* After this time with a working controller, a missing topic counts as deleted. */
-enum { FILL_MS = 10000 };
-
 void model_suspect_start(struct model *md)
 {
 	md->may_be_starting = md->cl.mode == MODE_BROKERS;
@@ -43,7 +40,7 @@ static bool is_partial(struct model *md, const struct event *ev)
 		md->controlled_since = (mono_ms){ 0 };
 	else if (!md->controlled_since.ms)
 		md->controlled_since = ev->seen;
-	if (md->controlled_since.ms && mono_since(ev->seen, md->controlled_since) >= FILL_MS)
+	if (md->controlled_since.ms && mono_since(ev->seen, md->controlled_since) >= CACHE_FILL_MS)
 		md->may_be_starting = false;
 	else if (answer->md.n_brokers == 0 || !lists_known_partitions(&md->cl, answer))
 		return true;

@@ -7,10 +7,7 @@
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
-enum {
-	SHRINK_HELD_MS = 800, /* a little less than the time between two polls */
-	OVERSLEPT_MS = 1000
-};
+enum { SHRINK_HELD_MS = 800 }; /* a little less than the time between two polls */
 
 void model_allow_grace(struct model *md)
 {
@@ -174,9 +171,8 @@ static void settle_topic(struct model *md, struct topic *tp, wall_ms now)
 static void settle_election(struct model *md, wall_ms now)
 {
 	struct cluster *cl = &md->cl;
-	bool has_overslept = !cl->is_replayed && now.ms - cl->election_until.ms >= OVERSLEPT_MS;
 
-	if (has_overslept) {
+	if (!cl->is_replayed && has_overslept(now.ms - cl->election_until.ms)) {
 		cl->election_until.ms = now.ms + MODEL_GRACE_MS;
 		return;
 	}

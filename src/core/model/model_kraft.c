@@ -10,7 +10,7 @@
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
-enum { QUORUM_CURRENT_MS = 3000, VOTER_CURRENT_MS = 1500, SLOW_ANSWER_MS = 250 };
+enum { QUORUM_CURRENT_MS = 3000 };
 
 /* The last answer is recent, and was requested during the standstill. */
 static bool quorum_is_current(const struct kraft_facts *kraft, mono_ms now)
@@ -69,11 +69,11 @@ static enum standstill standstill_of(const struct cluster *cl, mono_ms now)
 		(know == KNOW_PRESENT && !quorum_has_majority(&kraft->quorum, VOTER_LOST_MS)))
 		return STANDSTILL_QUORUM;
 	if (is_late && quorum_is_current(kraft, now) &&
-		!quorum_has_majority(&kraft->quorum, VOTER_CURRENT_MS))
+		!quorum_has_majority(&kraft->quorum, TICK_LATE_MS))
 		return STANDSTILL_QUORUM;
 	if (stays_behind(kraft))
 		return STANDSTILL_BROKER;
-	if (stood < (know == KNOW_UNREADABLE ? FIRST_TICK_MS : STANDSTILL_MS))
+	if (stood < (know == KNOW_UNREADABLE ? TICK_LATE_MS : STANDSTILL_MS))
 		return STANDSTILL_NONE;
 	return explain_standstill(cl, now);
 }

@@ -11,7 +11,7 @@
 #include "kclient_parts.h"
 #include "sender.h"
 
-enum { SILENT_TIMES_LAST = 3, SILENT_LATE_MS = 1000 };
+enum { SILENT_TIMES_LAST = 3 };
 
 /* A refusal explains most, then a wrong protocol, and an unreachable address least. */
 static int help_of(enum err_code code)
@@ -113,7 +113,7 @@ void kasks_settle(struct kclient *kc)
 }
 
 /* Metadata names the controller and the brokers. */
-static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
+static void take_metadata(struct kclient *kc, const struct metadata_answer *ma, mono_ms asked)
 {
 	const struct metadata *md = &ma->md;
 
@@ -124,7 +124,7 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
-	forwarded_take_metadata(kc->forwarded, md);
+	forwarded_take_metadata(kc->forwarded, md, asked);
 	if (kc->opt.judges_only)
 		schedule_omit_settings(kc->polls, md);
 	if (!kc->is_kraft)
@@ -255,7 +255,7 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 	if (is_refused)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
-		take_metadata(kc, ev->u.metadata);
+		take_metadata(kc, ev->u.metadata, as->asked);
 	if (as->kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
 		schedule_listed_moves(kc->polls, ev->u.reassigning.n);
 	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused && !ev->doubt, kc->now);
@@ -382,7 +382,7 @@ void kasks_note_silence(struct klink *ln)
 	if (!at.ms || now.ms < at.ms)
 		return;
 	/* kafops itself was stopped or asleep, so the broker gets the same time again. */
-	if (mono_since(now, at) > SILENT_LATE_MS) {
+	if (has_overslept(mono_since(now, at))) {
 		ln->listened = now;
 		return;
 	}
@@ -470,10 +470,17 @@ static void note_answer(struct kask *as)
 		klink_tell(as->ln);
 }
 
+static void note_offset(struct klink *ln, const struct event *ev)
+{
+	if (ev && ev->kind == EV_APPLIED && ev->know == KNOW_PRESENT)
+		ln->applied = ev->u.number;
+}
+
 static void on_answer(struct kask *as, struct call_result *result)
 {
 	struct event *ev = result->ev;
 
+	note_offset(as->ln, ev);
 	note_answer(as);
 	if (as->ln->kc->opt.is_alone && !schedule_is_open(as->ln->kc->polls, as->kind, as->ln->id))
 		event_free(&ev); /* another broker has taken over, and may have a newer answer */
@@ -590,7 +597,7 @@ static void take_queued_result(
 	}
 }
 
-/* A failure that casts doubt on the controllers is no refusal, so the poll keeps its pace. */
+/* A missing answer is no refusal, so the poll keeps its pace. */
 static void take_forwarded_result(
 	struct kclient *kc, const struct read_call *call, struct call_result *result)
 {
@@ -687,6 +694,7 @@ static void take_ping_result(
 	bool has_answered = result->end == CALL_ANSWERED || result->end == CALL_UNUSABLE;
 
 	as->is_out = false;
+	note_offset(as->ln, result->ev);
 	event_free(&result->ev);
 	if (has_answered && note_latency(as))
 		klink_tell(as->ln);

@@ -150,7 +150,8 @@ static void on_up(struct klink *ln)
 	if (ln->kc->opt.is_alone && kconn_is_kraft(ln->conn)) {
 		ln->kc->is_kraft = true;
 		schedule_kraft(ln->kc->polls);
-		schedule_handshake(ln->kc->polls, ln->id, kconn_applied_offset(ln->conn), kconn_least_version(ln->conn), ln->kc->now);
+		ln->applied = kconn_applied_offset(ln->conn);
+		schedule_handshake(ln->kc->polls, ln->id, ln->applied, kconn_least_version(ln->conn), ln->kc->now);
 	}
 	schedule_link(ln->kc->polls, ln->id, LINK_UP, ln->kc->now);
 	set_state(ln, LINK_UP);

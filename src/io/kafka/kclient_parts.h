@@ -72,6 +72,7 @@ struct klink {
 	struct kask ping;         /* ApiVersions, only to see that the broker answers */
 	struct call_queue calls;  /* open on `conn` */
 	struct remote_conn remote;
+	int64_t applied;          /* KRaft: its last offset, from the handshake, a ping or a poll */
 };
 
 struct kclient {

@@ -6,8 +6,6 @@
 #include "base/mem.h"
 #include "schedule_parts.h"
 
-enum { BUSY_CONTROLLER_MS = 250 };
-
 static struct slot *find_slot(struct schedule *sched, enum poll_kind kind, int32_t id)
 {
 	struct polled_broker *br = target_find(sched, id);
@@ -27,7 +25,7 @@ static bool outdates_metadata(const struct schedule *sched, const struct slot *s
 
 	if (!is_first_list || slot->is_refused || !sched->times.is_alone || sched->kraft.is_on)
 		return false;
-	return slot->took > 2 * sched->metadata->took + BUSY_CONTROLLER_MS;
+	return slot->took > 2 * sched->metadata->took + SLOW_ANSWER_MS;
 }
 
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,

@@ -2,13 +2,12 @@
 /* When a poll is due, and when the next one follows an answer. */
 #include "schedule_parts.h"
 
-enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
-enum { SMALL_ANSWER_BYTES = 50 * 1000, SMALL_ANSWER_REST_MS = 1000 };
+enum { HICCUP_TIMES = 4, SMALL_ANSWER_BYTES = 50 * 1000, SHORT_REST_MS = 1000 };
 /*
  * A sign of a change shortens the pause between two Metadata requests. After EARLY_READS short
  * pauses, the longer STORM_ limits apply.
  */
-enum { EARLY_TIMES = 2, EARLY_REST_MS = 1000, EARLY_READS = 5 };
+enum { EARLY_TIMES = 2, EARLY_READS = 5 };
 enum { STORM_TIMES = 10, STORM_REST_MS = 3000, STORM_BYTES_PER_S = 500 * 1000 };
 
 struct poll_times poll_times_usual(void)
@@ -67,7 +66,7 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 		return due;
 	if (sent.ms >= mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms)
 		return (mono_ms){ 0 };
-	dur_ms rest = dur_longer(storm_rest(slot) / EARLY_READS, EARLY_REST_MS);
+	dur_ms rest = dur_longer(storm_rest(slot) / EARLY_READS, SHORT_REST_MS);
 
 	due = mono_latest(due, (mono_ms){ sent.ms + rest });
 	return mono_latest(due, (mono_ms){ sched->rested.ms - EARLY_READS * storm_rest(slot) });
@@ -218,12 +217,12 @@ static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, 
 		return took * sched->times.slow;
 	/* One pause of the broker must not freeze the view for minutes. */
 	if (slot->is_first_over)
-		took = dur_sooner(took, dur_longer(slot->took * HICCUP_TIMES, HICCUP_MS));
+		took = dur_sooner(took, dur_longer(slot->took * HICCUP_TIMES, SLOW_ANSWER_MS));
 	dur_ms rest = (took + 1) * slot->timer.pace->slow; /* times are rounded down */
 
 	/* A small answer is late because of the network or a queue, and is little work. */
 	if (sched->kraft.is_on && slot->timer.bytes <= SMALL_ANSWER_BYTES)
-		return dur_sooner(rest, dur_longer(took * sched->times.slow, SMALL_ANSWER_REST_MS));
+		return dur_sooner(rest, dur_longer(took * sched->times.slow, SHORT_REST_MS));
 	return rest;
 }
 

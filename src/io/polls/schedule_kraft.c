@@ -3,10 +3,8 @@
 #include "core/cluster/behaviour.h"
 #include "schedule_parts.h"
 
-/* A broker whose applied offset stands for LEAVE_MS may be busy. */
-enum { LEAVE_MS = 1500, FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
-/* Other brokers may apply a change HINT_SPREAD_MS later. The rate is for all brokers together. */
-enum { HINT_SPREAD_MS = 500, HINT_BYTES_PER_S = 100 * 1000 };
+enum { FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
+enum { HINT_BYTES_PER_S = 100 * 1000 }; /* for all brokers together */
 
 mono_ms kraft_due_after_hint(const struct schedule *sched, const struct slot *slot)
 {
@@ -15,7 +13,7 @@ mono_ms kraft_due_after_hint(const struct schedule *sched, const struct slot *sl
 		slot->timer.wait, (dur_ms)sched->bytes[slot->kind] * 1000 / HINT_BYTES_PER_S);
 
 	if (!apart || !sched->kraft.hinted.ms ||
-		slot->timer.sent.ms >= sched->kraft.hinted.ms + HINT_SPREAD_MS)
+		slot->timer.sent.ms >= sched->kraft.hinted.ms + CACHE_LAG_MS)
 		return (mono_ms){ 0 };
 	return (mono_ms){ slot->timer.sent.ms + dur_longer(apart, rest) };
 }
@@ -42,7 +40,7 @@ static bool awaits_tick(const struct schedule *sched)
 	const struct hint *hint = &sched->kraft.hint;
 
 	return sched->kraft.quorum->is_refused && !hint->has_stepped && is_offset_readable(sched) &&
-		mono_since(sched->kraft.asked, hint->stepped) < FIRST_TICK_MS;
+		mono_since(sched->kraft.asked, hint->stepped) < TICK_LATE_MS;
 }
 
 /* The last answer lags behind the quorum by more records than ticks can explain. */
@@ -195,7 +193,7 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 		timer_note_change(&sched->kraft.quorum->timer, now);
 		is_news |= mono_since(now, sched->kraft.reported) >= STANDSTILL_REPORT_MS;
 	}
-	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > LEAVE_MS)
+	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS)
 		target_prefer_next(sched, id, now);
 	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
 		seek_newer_view(sched, id, now);

@@ -16,9 +16,7 @@ enum {
 	FIRST_SWITCHES = 3,     /* of the source, in the first round */
 	CONFIRM_WAIT_MS = 2000, /* the first round waits so long for the other brokers, */
 	UNLISTED_WAIT_MS = 300, /* or so long for a broker that is probably down, */
-	CONNECT_TRIPS = 6,      /* and so many round trips more */
-	SPREAD_MS = 1000,       /* a change takes so long to reach all caches */
-	OUTVOTED_MS = 60000
+	CONNECT_TRIPS = 6       /* and so many round trips more */
 };
 
 /* ---- views of a cache ---- */
@@ -467,14 +465,14 @@ void schedule_peer_metadata(
 		return;
 	br->compared = br->slots[POLL_PEER_METADATA].timer.sent;
 	struct cache_view view = view_of(md, source);
-	bool may_be_spreading = mono_since(br->compared, source->since) < SPREAD_MS;
+	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS;
 
 	br->n_listed = md->n_brokers;
 	if (view.digest == source->view.digest) {
 		if (id == source->controller)
 			source->awaits_new_controller = false;
 		br->differs_since.ms = 0;
-		if (mono_since(now, br->outvoted) >= OUTVOTED_MS)
+		if (mono_since(now, br->outvoted) >= LONG_CACHE_LAG_MS)
 			br->outvoted.ms = 0;
 		return;
 	}
@@ -582,7 +580,7 @@ void source_lose_controller(struct schedule *sched, mono_ms now)
 
 	if (!source->judges || sched->kraft.is_on || schedule_is_first_over(sched))
 		return;
-	if (mono_since(now, source->asked) > SPREAD_MS &&
+	if (mono_since(now, source->asked) > CACHE_SPREAD_MS &&
 		can_answer(target_find(sched, source->peers[1])))
 		repeat_in_first_round(sched->metadata);
 }
