@@ -79,6 +79,10 @@ bool cluster_is_stale(const struct cluster *cl);
 /* Changes reach kafops, and a poll from after `since` has an answer. The data can still be stale,
  * as when the cluster has no controller. */
 bool cluster_is_observed(const struct cluster *cl, mono_ms since);
+/* Without ZooKeeper: kafops has connections, but no broker answers, as when its network fails. */
+bool cluster_is_cut_off(const struct cluster *cl);
+/* The last answer of any server, as far as the model knows. */
+mono_ms cluster_last_heard(const struct cluster *cl);
 /* Only while it is stale. Why, in a few words: "no answer from ZooKeeper". */
 const char *cluster_stale_reason(const struct cluster *cl);
 /* What to do if the cluster id is unknown. */

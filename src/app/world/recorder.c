@@ -265,6 +265,11 @@ static void update_phase(struct recorder *rc)
 	if (rc->phase == RECORDER_STARTING ? cluster_was_read(cl)
 					   : rc->phase == RECORDER_BLIND && is_back) {
 		end_gap(rc);
+	} else if (sees_cluster(rc) && cluster_is_cut_off(cl)) {
+		wall_ms heard = { rc->now.ms - mono_since(rc->mono, cluster_last_heard(cl)) };
+
+		begin_gap(rc, heard, "no answer from the brokers");
+		confirm_gap(rc);
 	} else if (sees_cluster(rc) && !is_observed) {
 		begin_gap(rc, rc->now, cluster_stale_reason(cl));
 	} else if (rc->phase == RECORDER_INTERRUPTED &&

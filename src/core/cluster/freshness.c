@@ -43,6 +43,14 @@ static bool has_ended_an_attempt(const struct link_info *link)
 	return link->address[0] != '\0';
 }
 
+static bool has_answering_broker(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cluster_broker_accepts(cl->brokers[i]) == KNOW_PRESENT)
+			return true;
+	return false;
+}
+
 /* On KRaft, a bootstrap server can answer all that a batch command needs. */
 static bool has_lost_brokers(const struct cluster *cl)
 {
@@ -50,7 +58,7 @@ static bool has_lost_brokers(const struct cluster *cl)
 
 	for (size_t i = 0; cl->n_links_up == 0 && i < cl->n_brokers; i++)
 		has_tried |= has_ended_an_attempt(&cl->brokers[i]->link);
-	return cl->n_links_up == 0 && has_tried;
+	return cl->n_links_up == 0 ? has_tried : !has_answering_broker(cl);
 }
 
 /* The controller may have moved before its broker fell silent. The next source will show that. */
@@ -61,12 +69,7 @@ static bool awaits_other_source(const struct cluster *cl, const struct broker *c
 	mono_ms heard = controller->link.last_answer;
 	bool is_watched = cl->asked_fact.know == KNOW_PRESENT && cl->asked_fact.seen.ms < heard.ms;
 
-	if (!is_watched || cl->controller_fact.seen.ms > heard.ms)
-		return false;
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (cluster_broker_accepts(cl->brokers[i]) == KNOW_PRESENT)
-			return true;
-	return false;
+	return is_watched && cl->controller_fact.seen.ms <= heard.ms;
 }
 
 static struct evidence staleness_of_answers(const struct cluster *cl)
@@ -309,6 +312,20 @@ bool cluster_answers_slowly(const struct cluster *cl)
 bool cluster_is_stale(const struct cluster *cl)
 {
 	return check_source(cl).gap != GAP_NONE;
+}
+
+mono_ms cluster_last_heard(const struct cluster *cl)
+{
+	mono_ms heard = behaviour_of(cl)->is_polled ? cluster_as_of(cl) : cl->zk.conn.last_answer;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		heard = mono_latest(heard, cl->brokers[i]->link.last_answer);
+	return heard;
+}
+
+bool cluster_is_cut_off(const struct cluster *cl)
+{
+	return behaviour_of(cl)->is_polled && cl->n_links_up > 0 && !has_answering_broker(cl);
 }
 
 bool cluster_is_observed(const struct cluster *cl, mono_ms since)

@@ -14,8 +14,15 @@ static void add_event(
 	ev.broker = si->broker;
 	ev.name = subject_host(cl, si->broker);
 	ev.after = length;
-	if (!timeline_find_same(tl, &ev, 0))
+	struct timeline_entry *same = timeline_find_same(tl, &ev, 0);
+
+	if (!same) {
 		timeline_close(tl, timeline_open(tl, &ev));
+	} else if (length && !same->ev.after) {
+		timeline_set_text(&same->ev.after, length);
+		same->is_revision = true;
+		timeline_touch(tl, same);
+	}
 }
 
 /* False: forget the broker until it answers. */
@@ -25,22 +32,31 @@ static bool follow(struct silence *si, struct timeline *tl, const struct cluster
 
 	if (!br || !br->up)
 		return false;
-	if (!si->since.ms) {
-		if (cluster_broker_is_silent(cl, br))
-			si->since = now;
+	bool is_silent = cluster_broker_is_silent(cl, br);
+
+	if (!si->since.ms && !is_silent)
 		return true;
+	if (!si->since.ms) {
+		si->since = now;
+		si->noticed = cl->now;
 	}
 	dur_ms length = now.ms - si->since.ms;
+	bool counts = si->confirmed.ms && now.ms - si->confirmed.ms >= CAUSE_QUIET_MS;
 
-	if (!cluster_broker_is_silent(cl, br)) {
-		if (cluster_broker_accepts(br) == KNOW_PRESENT && length >= CAUSE_QUIET_MS)
+	if (!is_silent && si->is_listed && cluster_broker_accepts(br) == KNOW_UNKNOWN)
+		return true;
+	if (!is_silent) {
+		if (cluster_broker_accepts(br) == KNOW_PRESENT && counts)
 			add_event(tl, cl, si, UNITS_DUR(length));
 		return false;
 	}
-	if (length < CAUSE_LONGEST_MS)
-		return true;
-	add_event(tl, cl, si, NULL);
-	return false;
+	if (!si->confirmed.ms && cluster_last_heard(cl).ms >= si->noticed.ms)
+		si->confirmed = now;
+	if (counts && length >= CAUSE_LONGEST_MS && !si->is_listed) {
+		add_event(tl, cl, si, NULL);
+		si->is_listed = true;
+	}
+	return true;
 }
 
 void silences_update(

@@ -125,6 +125,13 @@ static void mask_row_of_command(const struct timeline_event *ev, struct timeline
 	mask_secrets(setting, &row->before, &row->after);
 }
 
+static bool says_more(const struct timeline_event *ev, const struct timeline_event *known)
+{
+	if (ev->kind == TIMELINE_BROKER_SILENT)
+		return ev->after && !known->after;
+	return ev->n_partitions > known->n_partitions;
+}
+
 /* Returns the entry that takes the following rows, or NULL. */
 static struct timeline_entry *take_event(
 	struct timeline *tl, const struct timeline_reader *rd, struct saved_line *line)
@@ -159,7 +166,7 @@ static struct timeline_entry *take_event(
 	struct timeline_entry *same = timeline_find_same(tl, &ev, rd->file);
 	bool is_known = same && (same->file || same->ev.kind == ev.kind);
 	bool completes = is_known && !same->ev.is_open && !(flags & IS_OPEN) &&
-		same->ev.kind == ev.kind && ev.n_partitions > same->ev.n_partitions;
+		same->ev.kind == ev.kind && says_more(&ev, &same->ev);
 
 	if (is_known && !completes)
 		return NULL;

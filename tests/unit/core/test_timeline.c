@@ -220,6 +220,9 @@ static void a_silent_broker_is_an_event_unless_it_dies(void **unused)
 	silence_broker_2();
 	pass(60000);
 	assert_string_equal(news(), "broker-silent 2 (kafka): no answer for at least 30s\n");
+	fixture_said(fx, "link 2 up\n");
+	assert_string_equal(news(), "");
+	assert_true(str_starts(timeline_at(&tl, timeline_count(&tl) - 1)->after, "1m"));
 	silence_broker_2();
 	children("/brokers/ids", NAMES("1"));
 	pass(60000);
