@@ -11,9 +11,10 @@ enum {
 	CACHE_SPREAD_MS = 1000,    /* to all caches */
 	LONG_CACHE_LAG_MS = 60000, /* if the controller's queue for that broker is long */
 	/* In ZooKeeper mode (KafkaController.onControllerFailover). */
-	CACHE_FILL_MS = 10000,      /* a controller has sent all partitions to a new broker */
-	NEW_CONTROLLER_MS = 120000, /* a new controller has loaded a large cluster */
-	/* Before Kafka 2.7, a leader reports within 60 s, and checks every 2.5 s (ReplicaManager). */
+	CACHE_FILL_MS = 10000, /* a controller has sent all partitions to a new broker */
+	LOAD_PARTITION_MS = 2, /* a new controller has read one partition's state; an estimate */
+	/* Before Kafka 2.7, a leader reports within 60 s, and checks every 2.5 s (ReplicaManager).
+	 */
 	ISR_DELAY_MS = 62500,
 
 	/* A quiet KRaft controller writes a record, the tick (metadata.max.idle.interval.ms). */

@@ -120,6 +120,8 @@ const struct problem *problems_find(const struct problems *tr, const char *key);
 /* The throttles that it looks at, for others in the same turn. */
 struct throttles_memo *problems_throttles(const struct problems *tr);
 const struct throttles *problems_throttles_of(const struct problems *tr, const struct cluster *cl); /* through that memo */
+/* It may still be loading its state. Without ZooKeeper, only a process that saw the election knows that. `tr` may be NULL. */
+bool problems_controller_is_new(const struct problems *tr, const struct cluster *cl);
 /* What to do while cluster_controller_hangs. `tr` may be NULL. */
 const char *problems_hung_controller_advice(const struct problems *tr, const struct cluster *cl, struct arena *ar);
 /* Describes PROBLEM_DATA_LOST from one reading, without a hold time; NULL: no loss. The caller frees it. */

@@ -312,6 +312,20 @@ bool problems_update(struct problems *tr, const struct cluster *cl, const struct
 	return tr->is_changed;
 }
 
+bool problems_controller_is_new(const struct problems *tr, const struct cluster *cl)
+{
+	uint64_t position = cl->transitions.first;
+	wall_ms elected = cl->zk.controller_since;
+	const struct transition *change;
+
+	while (!cl->zk.controller_since.ms && (change = transitions_next(&cl->transitions, &position)))
+		if (change->kind == TRANSITION_CONTROLLER)
+			elected = change->at;
+	if (tr == NULL || elected.ms == 0)
+		return false;
+	return cluster_age(cl, elected, tr->now) < (dur_ms)cl->n_partitions * LOAD_PARTITION_MS;
+}
+
 dur_ms problems_wait(const struct problems *tr, mono_ms mono)
 {
 	struct map_iter it = map_iter(tr->by_key);

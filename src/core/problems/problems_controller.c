@@ -176,6 +176,8 @@ const char *problems_hung_controller_advice(const struct problems *tr, const str
 {
 	if (tr != NULL && forbids_election(tr))
 		return "Read the critical problem in the overview first. A restart can make it worse.";
+	if (problems_controller_is_new(tr, cl))
+		return "Wait, and stop no broker. A new controller first reads all partitions, and a restart begins that again.";
 	return arena_printf(ar, "If %scontroller.log shows no progress, restart broker %d. Kill it if its shutdown hangs. Stop no other broker.",
 		behaviour_of(cl)->hides_zookeeper ? "ZooKeeper works and " : "", cl->controller.broker);
 }

@@ -533,9 +533,11 @@ struct whatif_text whatif_text_of(
 		text.advice = doubt.advice;
 	}
 	if (cluster_controller_hangs(question->cl) && wi->doubt != STOP_OTHER_CLUSTER) {
-		text.doubt = arena_printf(ar,
-			"The controller hangs on broker %d, so no leader would move.",
-			question->cl->controller.broker);
+		bool is_new = problems_controller_is_new(question->problems, question->cl);
+
+		text.doubt =
+			arena_printf(ar, "The controller %s on broker %d, so no leader would move.",
+				is_new ? "is starting" : "hangs", question->cl->controller.broker);
 		text.advice = problems_hung_controller_advice(question->problems, question->cl, ar);
 	}
 	return text;

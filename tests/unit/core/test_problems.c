@@ -338,6 +338,33 @@ static void long_lists_of_ids_are_cut(void **state)
 	assert_non_null(strstr(problems_ids(text, ids, REPLICAS_MAX), ",...]"));
 }
 
+static void a_large_clusters_new_controller_gets_time_before_a_restart(void **state)
+{
+	struct model *md = model_new();
+	struct problems *tr = problems_new();
+	struct arena *ar = arena_new(0);
+
+	problems_update(tr, model_cluster(md), NULL, (mono_ms){ 1 }, (wall_ms){ 500000 });
+	struct cluster cl = *model_cluster(md);
+
+	cl.zk.controller_since.ms = 440000;
+	cl.n_partitions = 100000;
+	assert_true(str_starts(problems_hung_controller_advice(tr, &cl, ar), "Wait"));
+	cl.n_partitions = 1000;
+	assert_non_null(strstr(problems_hung_controller_advice(tr, &cl, ar), "restart broker"));
+
+	/* Without ZooKeeper, only a transition shows the election. */
+	cl.zk.controller_since.ms = 0;
+	cl.n_partitions = 100000;
+	assert_false(problems_controller_is_new(tr, &cl));
+	transitions_append(&cl.transitions, &(struct transition){ .kind = TRANSITION_CONTROLLER, .at = { 440000 } });
+	assert_true(problems_controller_is_new(tr, &cl));
+	transitions_clear(&cl.transitions);
+	arena_free(&ar);
+	problems_free(&tr);
+	model_free(&md);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -346,6 +373,7 @@ UNIT_MAIN()
 		cmocka_unit_test(what_is_forgotten_is_told_no_more),
 		cmocka_unit_test(every_kind_has_its_words),
 		cmocka_unit_test(long_lists_of_ids_are_cut),
+		cmocka_unit_test(a_large_clusters_new_controller_gets_time_before_a_restart),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
