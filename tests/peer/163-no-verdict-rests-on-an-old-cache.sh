@@ -10,7 +10,7 @@ brokers_with '{
 }'
 partition() { given "{topics: {orders: {partitions: {\"0\": $1}}}}"; }
 
-console_start --bootstrap-server "$address" --view brokers
+console_start --bootstrap-server "$address" --view brokers --record "$scratch/trace"
 answer ':safe-to-stop 1'
 wait_text 'SAFE   You'
 keys q
@@ -19,6 +19,11 @@ partition '{isr: [1]}'
 answer ':safe-to-stop 1'
 wait_text -E 'SAFE   You|WAIT   It'
 ok "a console's first verdict doesn't rest on the controller's frozen cache" screen_lacks 'SAFE   You'
+terminals_stop
+is 'a recording has the answers that were compared' \
+    "$(jq -cs '[.[] | select(.what == "peer metadata").broker] | contains([2, 3])' "$scratch/trace")" true
+console_start replay "$scratch/trace" --speed 0 --view overview
+ok '... and plays' wait_text '1 under-replicated'
 terminals_stop
 given '{brokers: {"1": {frozen: false}}}'
 partition '{isr: null}'

@@ -31,6 +31,7 @@
  * "traffic" is a read of a round. It has "what", and the fields of "answer" or of "unanswered"; "api" and "rc" are optional.
  * "group" or "time" is what the answer doesn't repeat of its request. The start and the end of a round have only "what".
  * Version 2 adds "peer metadata", "follower starts", "sizes" and "narrow" as values of "what".
+ * "peer metadata" is an answer that kafops has only compared with another broker's, or has rejected as old.
  * Thread: UI thread.
  */
 #ifndef IO_FILES_TRACE_H

@@ -696,12 +696,12 @@ void model_metadata(struct model *md, struct event *ev)
 
 /* ---- the rest ----------------------------------------------------------------------------------- */
 
-/* A broker that the others don't list has answered, and lists itself. */
+/* A broker that the others don't list has answered, and lists itself. The answers of listed brokers, which have a link, are only for a recording. */
 void model_peer_metadata(struct model *md, struct event *ev)
 {
 	struct broker *br = model_broker_find(md, ev->id);
 
-	if (ev->know != KNOW_PRESENT || br == NULL || br->up || br->runs_unregistered)
+	if (ev->know != KNOW_PRESENT || br == NULL || br->up || br->runs_unregistered || br->link.state == LINK_UP)
 		return;
 	const struct metadata *own = &ev->u.metadata->md;
 

@@ -182,23 +182,34 @@ static void confirm_metadata(const struct klink *from, const struct metadata *md
 	}
 }
 
+/* The model ignores it, but a recording shows why kafops has believed a broker or hasn't. */
+static void record_compared(struct kclient *kc, struct event *ev)
+{
+	ev->kind = EV_PEER_METADATA;
+	if (kc->opt.keep_raw)
+		kclient_emit(kc, ev);
+	else
+		event_free(&ev);
+}
+
 /* The model needs only the answer of a broker that the others don't list. */
 static void take_peer_metadata(struct klink *ln, struct event *ev)
 {
 	struct kclient *kc = ln->kc;
 	const struct metadata *md = &ev->u.metadata->md;
 
-	if (ln->id < 0) {
-		ev->id = broker_at(md, ln);
-		ln->is_alias = ev->id == BROKER_NONE && md->n_brokers > 0;
-		if (ev->id != BROKER_NONE && schedule_runs_unlisted(kc->polls, ln->id, kc->now)) {
-			kclient_emit(kc, ev);
-			return;
-		}
-	} else if (str_same(md->cluster_id, kc->cluster_id)) {
-		schedule_peer_metadata(kc->polls, ln->id, md, kc->now);
+	if (ln->id >= 0) {
+		if (str_same(md->cluster_id, kc->cluster_id))
+			schedule_peer_metadata(kc->polls, ln->id, md, kc->now);
+		record_compared(kc, ev);
+		return;
 	}
-	event_free(&ev);
+	ev->id = broker_at(md, ln);
+	ln->is_alias = ev->id == BROKER_NONE && md->n_brokers > 0;
+	if (ev->id != BROKER_NONE && schedule_runs_unlisted(kc->polls, ln->id, kc->now))
+		kclient_emit(kc, ev);
+	else
+		event_free(&ev);
 }
 
 /* The answer is malformed, or the broker isn't the controller. */
@@ -249,7 +260,7 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		schedule_drop_if_old(kc->polls, ln->id, &ev->u.metadata->md, bytes, kc->now)) {
 		log_put(LOG_INFO, "kclient", "%s: other brokers don't confirm its metadata",
 			kconn_name(ln->conn));
-		event_free(&ev);
+		record_compared(kc, ev);
 		return;
 	}
 	if (is_refused)
