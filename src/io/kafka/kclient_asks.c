@@ -326,11 +326,15 @@ static bool is_about_broker(enum poll_kind kind)
 /* -1: unknown. A broker's first answer about itself may take any time, such as many log dirs. */
 static dur_ms expected(const struct klink *ln, const struct kask *as)
 {
-	bool is_own = is_about_broker(as->kind);
+	const dur_ms *took = ln->kc->took;
 
 	if (as == &ln->ping)
 		return 0;
-	return is_own || as->took > ln->kc->took[as->kind] ? as->took : ln->kc->took[as->kind];
+	if (is_about_broker(as->kind))
+		return as->took;
+	if (took[as->kind] < 0) /* a part of Metadata takes no longer than the whole */
+		return took[read_whole(read_of_poll(as->kind))->poll];
+	return dur_longer(as->took, took[as->kind]);
 }
 
 static dur_ms silence_limit(const struct klink *ln, const struct kask *as)

@@ -241,7 +241,12 @@ void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms 
 	struct timer *timer = &slot->timer;
 	int64_t rate = timer->pace->bytes_per_s;
 	dur_ms took = mono_since(now, timer->sent);
+	bool is_outlier = took >= sched->times.silent && took > slot->took * HICCUP_TIMES;
 
+	/* One pause of the broker, the network or kafops says nothing about the cost of a poll. */
+	slot->was_held = is_outlier && slot->is_first_over && !slot->was_held;
+	if (slot->was_held)
+		took = slot->took;
 	sched->bytes[slot->kind] -= timer->bytes;
 	timer->bytes = slot->is_refused ? 0 : bytes;
 	sched->bytes[slot->kind] += timer->bytes;

@@ -25,6 +25,7 @@ struct slot {
 	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
 	dur_ms took;                 /* the last answer */
 	struct known_offset view;    /* the last answer is at least this new */
+	bool was_held;               /* the last answer has waited for the end of a pause */
 	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
 };
 
