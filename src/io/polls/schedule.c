@@ -102,11 +102,13 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 	struct slot *slot = &sched->cluster[kind], *metadata = sched->metadata;
 	bool is_first = !slot->is_first_over;
 	int times = slot->n_not_controller;
+	dur_ms lag = is_first ? 0 : CACHE_LAG_MS;
 
-	/* On a slow link, Metadata from before the first refusal names the old controller again. */
+	/* Metadata from before the first refusal, or just after it, names the old controller again.
+	 */
 	if (times == 0)
 		slot->not_controller_at = now;
-	if (times == 0 || slot->controller_as_of.ms >= slot->not_controller_at.ms)
+	if (times == 0 || slot->controller_as_of.ms >= slot->not_controller_at.ms + lag)
 		times++;
 	slot->n_left = 0;
 	schedule_answered(sched, kind, id, 0, false, now);
