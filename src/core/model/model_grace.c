@@ -124,7 +124,15 @@ bool model_grace_holds_state(struct model *md, const struct topic *tp, const str
 			.leader_epoch = pt->leader_epoch,
 			.since = md->seen_mono };
 	held->answer = md->seen_mono;
-	return mono_since(md->seen_mono, held->since) < SHRINK_HELD_MS;
+	return model_grace_is_holding(md);
+}
+
+bool model_grace_is_holding(const struct model *md)
+{
+	const struct held_shrink *held = &md->grace.shrink;
+
+	return held->answer.ms && held->answer.ms == md->seen_mono.ms &&
+		mono_since(held->answer, held->since) < SHRINK_HELD_MS;
 }
 
 /* ---- the controller ---- */

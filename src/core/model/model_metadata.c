@@ -390,7 +390,7 @@ static void take_absences(const struct telling *te)
 		if (cl->topics[i]->md_visible)
 			model_observe_report(te->md, te->ev, cl->topics[i]->name, KNOW_ABSENT);
 	}
-	if (fills)
+	if (fills && !model_grace_is_holding(te->md))
 		cl->topics_fact = model_fact(te->ev);
 	cl->metadata_fact = model_fact(te->ev);
 	cl->metadata_from = te->ev->id;

@@ -247,6 +247,8 @@ void model_grace_state(struct model *md, struct topic *tp, struct partition *pt)
 bool model_grace_awaits_moves(const struct model *md, const struct partition *pt);
 /* True: the reported state may be the end of a move, and counts only if a later answer repeats it. */
 bool model_grace_holds_state(struct model *md, const struct topic *tp, const struct partition *pt, const struct md_partition *mp);
+/* A state of this answer is held back, so no verdict may count the answer as a reading. */
+bool model_grace_is_holding(const struct model *md);
 /* After each event that may change the controller. */
 void model_grace_controller(struct model *md);
 
