@@ -330,7 +330,7 @@ static void switch_to(struct schedule *sched, int32_t id)
 {
 	struct source_check *source = &sched->source;
 
-	if (!source->is_settled && source->n_switches++ >= FIRST_SWITCHES)
+	if (id != source->next && !source->is_settled && source->n_switches++ >= FIRST_SWITCHES)
 		return;
 	source->next = id;
 }
@@ -394,6 +394,20 @@ static bool switch_if_outvoted(
 	return false;
 }
 
+/* A broker that has reported higher epochs than `view`, or BROKER_NONE. */
+static int32_t find_newer(const struct schedule *sched, const struct cache_view *view)
+{
+	if (is_newer(&sched->source.view, view))
+		return sched->source.id;
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+
+		if (br->differs_since.ms && can_answer(br) && is_newer(&br->view, view))
+			return br->id;
+	}
+	return BROKER_NONE;
+}
+
 /* True: the answer mustn't be used, and another one follows. */
 static bool replace_answer(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now)
@@ -410,13 +424,14 @@ static bool replace_answer(
 	/* Without the last source, a second answer counts: a recreated topic also lowers the
 	 * epochs. */
 	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id));
+	int32_t newer = find_newer(sched, &view);
 
-	if (is_last_resort || !is_newer(&source->view, &view))
+	if (is_last_resort || newer == BROKER_NONE)
 		return false;
 	br->outvoted = source->disputed = now;
 	source->next = BROKER_NONE;
-	switch_to(sched, source->id);
-	return source->next == source->id;
+	switch_to(sched, newer);
+	return source->next == newer;
 }
 
 bool schedule_drop_if_old(
