@@ -60,7 +60,7 @@ update-tutorial:
 
 # ---- packages ---------------------------------------------------------------
 EXTRA_DIST = README README.md CONTRIBUTING.md pictures LICENSE src/app/demo.trace src/core/deletion/rules.md \
-	scripts .ci/run .clang-format .clang-tidy
+	src/core/cluster/rules.md scripts .ci/run .clang-format .clang-tidy
 # A tarball has no git history, so the commit is in a file there.
 # The tarball also gets all of tests/, without what a build in the source folder leaves there.
 dist-hook:

@@ -9,7 +9,7 @@
 
 /* ---- chance, splitmix64 -------------------------------------------------------------------------------- */
 
-static uint64_t next(uint64_t *state)
+uint64_t sim_random(uint64_t *state)
 {
 	uint64_t z = (*state += UINT64_C(0x9e3779b97f4a7c15));
 
@@ -20,7 +20,7 @@ static uint64_t next(uint64_t *state)
 
 uint32_t sim_below(struct sim *si, uint32_t n)
 {
-	return n > 0 ? (uint32_t)(next(&si->rnd) % n) : 0;
+	return n > 0 ? (uint32_t)(sim_random(&si->rnd) % n) : 0;
 }
 
 int64_t sim_between(struct sim *si, int64_t lo, int64_t hi)
@@ -56,22 +56,37 @@ void sim_after(struct sim *si, int64_t ms, sim_fn fn, int64_t a, int64_t b, void
 }
 
 /* The next one by time, then in the order in which they were set. */
-static bool step(struct sim *si)
+static size_t first_timer(const struct sim *si)
 {
-	struct sim_timer ti;
 	size_t best = 0;
 
-	if (si->n_timers == 0)
-		return false;
 	for (size_t i = 1; i < si->n_timers; i++)
 		if (si->timers[i].at < si->timers[best].at || (si->timers[i].at == si->timers[best].at && si->timers[i].no < si->timers[best].no))
 			best = i;
-	ti = si->timers[best];
+	return best;
+}
+
+static bool step(struct sim *si)
+{
+	size_t best = first_timer(si);
+	struct sim_timer ti = si->timers[best];
+
+	if (si->n_timers == 0)
+		return false;
 	si->timers[best] = si->timers[--si->n_timers];
 	si->now = ti.at;
 	ti.fn(si, ti.a, ti.b, ti.p);
 	mem_free(&ti.p);
 	return true;
+}
+
+bool sim_step_until(struct sim *si, int64_t at)
+{
+	if (si->n_timers > 0 && si->timers[first_timer(si)].at <= at)
+		return step(si);
+	if (at > si->now)
+		si->now = at;
+	return false;
 }
 
 /* ---- words ------------------------------------------------------------------------------------------------ */

@@ -305,11 +305,14 @@ struct sim {
 	struct sim_stats *stats;
 };
 
+uint64_t sim_random(uint64_t *state);
 /* A number below n. */
 uint32_t sim_below(struct sim *si, uint32_t n);
 int64_t sim_between(struct sim *si, int64_t lo, int64_t hi);
 /* `p` (NULL, or of mem_alloc) is freed after the call. */
 void sim_after(struct sim *si, int64_t ms, sim_fn fn, int64_t a, int64_t b, void *p);
+/* Runs the next timer. False: none is due until `at`, and the clock has advanced to that time. */
+bool sim_step_until(struct sim *si, int64_t at);
 /* A claim does not hold: the first is kept. */
 void sim_fail(struct sim *si, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void sim_say(struct sim *si, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
@@ -413,6 +416,10 @@ void sim_check_claims(struct sim *si);
 void sim_check_ends(struct sim *si);    /* after the faults and enough time */
 void sim_check_model(struct sim *si);
 void sim_check_views(struct sim *si);
+
+/* ---- evidence/main.c. Each returns an exit status. ---- */
+int evidence_histories(uint64_t count, uint64_t seed, const char *wanted);
+int evidence_story(uint64_t seed, bool is_verbose);
 
 /* A run. False: si->failure says what is not so. */
 bool sim_run(const struct sim_plan *pl, enum sim_broken broken, char *failure, size_t size, struct strbuf *tape, struct sim_stats *stats);

@@ -5,7 +5,9 @@
  * simmain selftest          what is broken on purpose is found
  * simmain broken B SEED N   the first of N seeds from SEED on by which the B-th of these (enum sim_broken) is found
  * simmain tape FILE         one plan, with all that happens
- * The first three print TAP.
+ * simmain histories N SEED [TEXT]  N histories of evidence, of seeds from SEED on; only those with TEXT in their title
+ * simmain story SEED [all]         one history, with the answers of kafops; `all` adds those of the brokers
+ * The first three and `histories` print TAP.
  */
 #include <dirent.h>
 #include <stdio.h>
@@ -258,6 +260,10 @@ int main(int argc, char **argv)
 		return broken((int)strtol(argv[2], NULL, 10), strtoull(argv[3], NULL, 10), strtoull(argv[4], NULL, 10));
 	if (argc == 3 && strcmp(argv[1], "tape") == 0)
 		return tape(argv[2]);
-	fprintf(stderr, "usage: simmain seeds DIR | runs N SEED STEPS | selftest | broken B SEED N | tape FILE\n");
+	if ((argc == 4 || argc == 5) && strcmp(argv[1], "histories") == 0)
+		return evidence_histories(strtoull(argv[2], NULL, 10), strtoull(argv[3], NULL, 10), argc == 5 ? argv[4] : "");
+	if ((argc == 3 || argc == 4) && strcmp(argv[1], "story") == 0)
+		return evidence_story(strtoull(argv[2], NULL, 10), argc == 4);
+	fprintf(stderr, "usage: simmain seeds DIR | runs N SEED STEPS | selftest | broken B SEED N | tape FILE | histories N SEED [TEXT] | story SEED [all]\n");
 	return 2;
 }

@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# A fixed set of histories, and those that the rules of evidence name as their tests.
+
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
+
+# failures COUNT SEED: prints each history that fails.
+failures()
+{
+    "$top_builddir/tests/sim/simmain" histories "$@" >"$scratch/histories" 2>&1 || cat "$scratch/histories"
+}
+story() { "$top_builddir/tests/sim/simmain" story "$1" all | cksum; }
+
+is 'in 200 histories, each verdict has evidence' "$(failures 200 "${SEED:-1}")" ''
+while read -r rule seed; do
+    is "history $seed keeps rule $rule" "$(failures 1 "$seed")" ''
+done < <(sed -nE 's/^\| ([A-Z][0-9]+) \|.*history ([0-9]+).*/\1 \2/p' "$top_srcdir/src/core/cluster/rules.md")
+is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
+done_testing
