@@ -19,7 +19,7 @@ done
 echo request.timeout.ms=600000 >"$scratch/client.properties"
 console_start --bootstrap-server "$address" --command-config "$scratch/client.properties"
 wait_text '3 topics, 3 partitions: all in sync'
-for isr in shrunk healthy shrunk healthy; do
+for isr in shrunk healthy shrunk healthy shrunk healthy; do
     state frozen $isr
     forget_requests
     poll has_requests 'metadata all' 2
