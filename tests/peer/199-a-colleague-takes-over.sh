@@ -16,6 +16,8 @@ has_state() { [ "$(state_of_run)" = "$1" ]; }
 rate() { as bob throttles --json | jq -r '.items[] | select(.scope == "broker") | .value'; }
 is_driver() { [ "$(run_processes)" = "$1" ]; }
 has_new_driver() { [[ $(run_processes) =~ ^[0-9]+$ ]] && ! is_driver "$1"; }
+# Until the console has read the runs, 7 opens the form of a new plan.
+open_run() { wait_text '7 plan!' && keys 7; }
 
 brokers_with '{kraft: true, ends_moves: false, rights: ["describe"], brokers: {"1": {}, "2": {}, "3": {}},
     topics: {orders: {partitions: {"0": {size: 50000000000}, "1": {size: 50000000000}}}}}'
@@ -50,7 +52,7 @@ kill "$tunnel"
 is 'a pause that is only saved has exit status 4' "$(steer bob --control drain --pause --timeout 1s) $(rate)" '4 1999997'
 is '... and the run is not called paused' "$(state_of_run)" pausing
 console_start XDG_STATE_HOME="$scratch/bob" --bootstrap-server "$address" "${team[@]}"
-keys 7
+open_run
 ok "the run's page names what the driver lacks" wait_text "The run's process can't reach any broker"
 terminals_stop
 ok '... and so does --runs' grep -q "can't reach any broker" <(as bob reassign --runs 2>&1)
@@ -84,7 +86,7 @@ ok 'a dry run refuses to resume a stalled driver of release 1.2' grep -q 'is sta
 is '... and so does --execute' "$(steer bob --resume drain) $(grep -c 'is stalled.*kill -CONT' answer.log)" '3 1'
 cat lock.saved >"$lock"
 console_start XDG_STATE_HOME="$scratch/cid" --operate --bootstrap-server "$address" "${team[@]}"
-keys 7
+open_run
 wait_text STALLED
 ok "the page of a stalled run offers the key to take over" screen_has -E 'c resume'
 keys c
