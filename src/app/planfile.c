@@ -36,7 +36,7 @@ static bool check_entries(const struct strbuf *text, struct err *err)
 
 static bool too_large(struct err *err)
 {
-	return err_set(err, ERR_LIMIT, "it is larger than %d MiB, the limit for a plan",
+	return err_set(err, ERR_LIMIT, "it is larger than %d MiB, the limit for an input file",
 		PLAN_FILE_MAX_BYTES / (1024 * 1024));
 }
 
