@@ -27,9 +27,11 @@ done
 is '... also as two words' "$(layout 2 3)" '0 [[2,3]]'
 is '... and in curly quotes' "$(layout "${open}2," "3$close")" '0 [[2,3]]'
 is '... and for safe-to-stop' "$(alone safe-to-stop 1 2-3 2>&1)" "$(alone safe-to-stop 1,2,3 2>&1)"
-for brokers in 3-2 1- 1-2-3 '1 -3' 0-2147483647; do
+for brokers in 3-2 1- 1-2-3 '1 -3'; do
     ok "$brokers is refused" refuses 'expected broker ids' plan --drain "$brokers"
 done
+ok 'a range that is too long names the limit' refuses 'at most 2,000 broker ids' plan --drain 0-9999
+ok '... also for a stop' refuses 'at most 2,000 broker ids' safe-to-stop 0-2147483647
 
 is 'a rate may have commas' "$(throttle 50,000,000)" 1
 for rate in 1,500 1,500MB 50,00,000 5000,000,000 0,500,000 1,000,0000; do

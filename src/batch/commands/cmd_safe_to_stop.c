@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "batch/job.h"
 #include "batch/wait.h"
+#include "core/cluster/types/id_list.h"
 #include "core/pattern/pattern.h"
 #include "core/traffic/traffic.h"
 #include "view/brokers/whatif_text.h"
@@ -113,6 +114,9 @@ static bool prepare(struct batch_job *job, struct err *err)
 	if (!opt->nodes)
 		return err_set(
 			err, ERR_USAGE, "which brokers? Write their ids: kafops safe-to-stop 3,4");
+	if (id_list_is_too_long(opt->nodes))
+		return err_set(err, ERR_USAGE, "expected " ID_LIST_LIMIT ", but got '%s'",
+			STR_QUOTE(opt->nodes, 80));
 	if (!whatif_parse_nodes(opt->nodes, &stop->question.nodes))
 		return err_set(err, ERR_USAGE, "'%s' is not a list of ids, such as 3,4",
 			STR_QUOTE(opt->nodes, 80));

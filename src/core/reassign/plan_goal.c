@@ -204,16 +204,19 @@ static bool read_broker(const char **s, struct ids *list, struct arena *ar)
 	return true;
 }
 
-static bool read_list(const char *s, struct ids *brokers, struct arena *ar)
+/* Returns what the list should be, or NULL if it is valid. */
+static const char *read_list(const char *s, struct ids *brokers, struct arena *ar)
 {
 	struct ids typed;
 
+	if (id_list_is_too_long(s))
+		return ID_LIST_LIMIT;
 	if (!id_list_parse(s, &typed))
-		return false;
+		return "broker ids separated by commas, such as 8,9";
 	for (uint32_t i = 0; i < typed.n; i++)
 		append(brokers, typed.v[i], ar);
 	ids_fini(&typed);
-	return true;
+	return NULL;
 }
 
 /* Each item is OLD=NEW. */
@@ -277,7 +280,6 @@ static bool read_factor(const char *s, int32_t *out)
 }
 
 static const char replica_count[] = "a number of replicas, such as 3";
-static const char broker_list[] = "broker ids separated by commas, such as 8,9";
 
 /* Returns what the argument should be, or NULL if it is valid. */
 static const char *read_argument(struct goal *goal, const char *s)
@@ -303,7 +305,7 @@ static const char *read_argument(struct goal *goal, const char *s)
 			return "broker ids as OLD=NEW, such as 8=11 or 8=11,9=12";
 		return NULL;
 	default:
-		return read_list(s, &goal->brokers, goal->ar) ? NULL : broker_list;
+		return read_list(s, &goal->brokers, goal->ar);
 	}
 }
 
@@ -329,9 +331,9 @@ static const char *read_limit(struct goal *goal, enum goal_limit limit, const ch
 {
 	switch (limit) {
 	case LIMIT_TO:
-		return read_list(s, &goal->targets, goal->ar) ? NULL : broker_list;
+		return read_list(s, &goal->targets, goal->ar);
 	case LIMIT_EXCLUDE_BROKERS:
-		return read_list(s, &goal->excluded, goal->ar) ? NULL : broker_list;
+		return read_list(s, &goal->excluded, goal->ar);
 	case LIMIT_EXCLUDE_DIRS:
 		if (!read_excluded_dirs(goal, s))
 			return "broker ids with absolute paths, such as 3:/data/d2,4:/data/d1";

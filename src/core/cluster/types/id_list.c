@@ -8,7 +8,9 @@
 #include "base/str.h"
 
 /* No cluster has so many brokers, so a longer list of ranges is a typing error. */
-enum { RANGES_MAX_IDS = 2000 };
+enum { RANGES_MAX_IDS = 2000 }; /* as in ID_LIST_LIMIT */
+
+enum reading { READ_OK, READ_INVALID, READ_TOO_LONG };
 
 /* Returns -1 if no id is at *s. */
 static int32_t read_id(const char **s)
@@ -29,34 +31,53 @@ static bool read_dash(const char **s)
 }
 
 /* Reads "3" or "3-5". */
-static bool read_item(const char **s, struct ids *out)
+static enum reading read_item(const char **s, struct ids *out)
 {
 	int32_t first = read_id(s);
 	int32_t last = first;
 
 	if (first < 0)
-		return false;
+		return READ_INVALID;
 	if (read_dash(s)) {
 		last = read_id(s);
-		if (last < first || (int64_t)out->n + last - first >= RANGES_MAX_IDS)
-			return false;
+		if (last < first)
+			return READ_INVALID;
+		if ((int64_t)out->n + last - first >= RANGES_MAX_IDS)
+			return READ_TOO_LONG;
 	}
 	for (int64_t id = first; id <= last; id++)
 		ids_push(out, (int32_t)id);
-	return true;
+	return READ_OK;
+}
+
+static enum reading read_list(const char *text, struct ids *out)
+{
+	text = oddchar_skip_blanks(text);
+	for (;;) {
+		enum reading reading = read_item(&text, out);
+
+		text = oddchar_skip_blanks(text);
+		if (reading != READ_OK || *text == '\0')
+			return reading;
+		if (*text == ',')
+			text = oddchar_skip_blanks(text + 1);
+	}
 }
 
 bool id_list_parse(const char *text, struct ids *out)
 {
 	*out = (struct ids){ 0 };
-	text = oddchar_skip_blanks(text);
-	while (read_item(&text, out)) {
-		text = oddchar_skip_blanks(text);
-		if (*text == '\0')
-			return true;
-		if (*text == ',')
-			text = oddchar_skip_blanks(text + 1);
-	}
+	if (read_list(text, out) == READ_OK)
+		return true;
 	ids_fini(out);
 	return false;
+}
+
+bool id_list_is_too_long(const char *text)
+{
+	struct ids ids = { 0 };
+	enum reading reading = read_list(text, &ids);
+
+	ids_fini(&ids);
+	return reading == READ_TOO_LONG;
 }
