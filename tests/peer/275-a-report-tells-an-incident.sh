@@ -53,6 +53,12 @@ for value in 2 1; do
 done
 ok "a change's event has its old and new value" grep -q 'kafops-change.*min.insync.replicas (2 to 1)' <(alone events)
 
+mkdir -p "$folder/runs/scripted"
+jq '.cluster_id = "scripted" | (.. | numbers | select(. > 1.7e12)) -= 98367000000' \
+    "$released/runs/version-5.json" >"$folder/runs/scripted/$(jq -r .id "$released/runs/version-5.json").json"
+report --since 1700000390000 --until 1700000690000
+ok "a run's note ends with one full stop" has 'The throttle is now 1.0 MiB/s\.$'
+
 # ---- kafops starts during the outage ----
 
 incident old-epoch watermark

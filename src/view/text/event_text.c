@@ -205,6 +205,14 @@ static const char *by_text(const struct timeline_event *ev, struct arena *ar)
 	return ev->user ? arena_printf(ar, ", by %s", ev->user) : "";
 }
 
+/* An event's text has no full stop at its end. */
+static const char *without_stop(const char *sentence, struct arena *ar)
+{
+	bool has_stop = str_ends(sentence, ".") && !str_ends(sentence, "...");
+
+	return arena_strndup(ar, sentence, strlen(sentence) - has_stop);
+}
+
 static const char *run_text(const struct timeline_event *ev, struct arena *ar)
 {
 	const char *n = str_counted(ar, ev->n_partitions, "partition");
@@ -213,20 +221,17 @@ static const char *run_text(const struct timeline_event *ev, struct arena *ar)
 		return arena_printf(ar, "run %s: %s%s", ev->run, n, by_text(ev, ar));
 	/* On a narrow screen, the date in the id would hide the order. */
 	if (ev->kind == TIMELINE_KAFOPS_CHANGE && ev->user && ev->after)
-		return arena_printf(
-			ar, "run %.*s: %s", (int)run_name_length(ev->run), ev->run, ev->after);
-	return arena_printf(ar, "run %s: %s", ev->run, ev->after ? ev->after : n);
+		return arena_printf(ar, "run %.*s: %s", (int)run_name_length(ev->run), ev->run,
+			without_stop(ev->after, ar));
+	return arena_printf(ar, "run %s: %s", ev->run, ev->after ? without_stop(ev->after, ar) : n);
 }
 
-/* An event's text has no full stop at its end. */
 static const char *attention_text(
 	const struct timeline_event *ev, const char *noun, struct arena *ar)
 {
 	const char *state = ev->after ? ev->after : "no longer needs attention";
-	bool has_stop = str_ends(state, ".") && !str_ends(state, "...");
 
-	return arena_printf(ar, "%s %s %.*s", noun, ev->run ? ev->run : "?",
-		(int)strlen(state) - has_stop, state);
+	return arena_printf(ar, "%s %s %s", noun, ev->run ? ev->run : "?", without_stop(state, ar));
 }
 
 /* The values are in the order of the names in the command's effect. */
