@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -301,6 +302,27 @@ static const char *exact_pattern(struct command_line *ln, const char *name)
 	return arena_printf(ln->ar, "%s", pattern.s);
 }
 
+/* Kafka's tool takes a group's exact name, which can have any character. kafops takes a name outside ASCII as it is. */
+static const char *group_pattern(struct command_line *ln, const char *name)
+{
+	bool is_pattern = strpbrk(name, "*|,[") != NULL || strstr(name, "\\.") != NULL;
+	SCOPED_STRBUF(pattern);
+
+	if (is_pattern && !was_typed(ln, "consumer-groups"))
+		return name;
+	for (const char *ch = name; *ch; ch++) {
+		if ((unsigned char)*ch >= 0x80)
+			return name;
+		if (ascii_is_alnum_or(*ch, "_-"))
+			strbuf_putc(&pattern, *ch);
+		else if (*ch <= ' ' || ascii_is_one_of(*ch, ",\"'")) /* a pattern drops or replaces these */
+			strbuf_printf(&pattern, "\\x%02x", (unsigned)*ch);
+		else
+			strbuf_printf(&pattern, "\\%c", *ch);
+	}
+	return strbuf_to_arena(&pattern, ln->ar);
+}
+
 static void take_topic(struct command_line *ln, const char *name, bool is_option)
 {
 	if (options_has_partitions(name)) {
@@ -391,7 +413,7 @@ static void take_word(struct command_line *ln, struct typed_word word)
 	else if (str_same(name, "--topic") && word.value)
 		take_topic(ln, word.value, true);
 	else if (str_same(name, "--group") && word.value && ln->subject == GROUPS)
-		add_option(ln, name, exact_pattern(ln, word.value));
+		add_option(ln, name, group_pattern(ln, word.value));
 	else
 		add_option(ln, name, word.value);
 }

@@ -26,6 +26,11 @@ offer kafka-consumer-groups.sh --list
 is 'the groups are only names' "$(script "$line")" "$(alone groups --json | jq -r '.items[].group')"
 offer kafka-consumer-groups.sh --list --state Stable
 ok '... and a dropped filter is named' warns 'no --state'
+for group in 'CORP\jobs' 'a (b, "c"*'; do
+    given "{groups: {$(jq -n --arg name "$group" '$name'): {offsets: {orders: {\"0\": 40}}}}}"
+    offer kafka-consumer-groups.sh --describe --group "$group"
+    is "the group $group is no pattern" "$(script "$line --json | jq -r '.items[].group'")" "$group"
+done
 state kraft movable
 
 offer bin/kafka-topics.sh --list
