@@ -326,6 +326,7 @@ libcore_a_SOURCES = \
 	src/core/moves/moves_parts.h \
 	src/core/moves/progress.c \
 	src/core/moves/reassignments.c \
+	src/core/moves/stalls.c \
 	src/core/needs/declarations.c \
 	src/core/needs/need.c \
 	src/core/pattern/pattern.c \

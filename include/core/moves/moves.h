@@ -31,7 +31,10 @@ enum move_phase {
 	MOVE_PHASES
 };
 
-/* What a move is waiting for. Of several blockers, the one that is last here is reported. */
+/*
+ * What a move is waiting for. Of several blockers, the one that is last here is reported.
+ * Each has a row in doc/stuck-moves.md.
+ */
 enum move_blocker {
 	MOVE_UNBLOCKED,
 	MOVE_KEPT_REPLICA,
@@ -40,17 +43,23 @@ enum move_blocker {
 	MOVE_WRITES, /* producers are faster than the copy */
 	/* From here on, the move is stuck. */
 	MOVE_CONTROLLER,
+	MOVE_NO_CONTROLLER,
 	MOVE_NOT_IN_ISR,
 	MOVE_NO_GROWTH,
-	MOVE_SHARED_RATE, /* replicas that no move adds use up the target's throttle */
+	MOVE_DIR_COPY_FAILED, /* a copy between log dirs doesn't grow */
+	MOVE_SHARED_RATE,     /* replicas that no move adds use up the target's throttle */
 	MOVE_LEADER_THROTTLE,
-	MOVE_REFUSED,  /* a broker has a log of the partition, but doesn't use it */
-	MOVE_OLD_COPY, /* the target had a log of the partition before the move */
+	MOVE_SMALL_SEGMENTS, /* a batch may be larger than a segment */
+	MOVE_REMOTE_STORAGE, /* the copy of a tiered topic hasn't begun */
+	MOVE_REFUSED,        /* a broker has a log of the partition, but doesn't use it */
+	MOVE_OLD_COPY,       /* the target had a log of the partition before the move */
 	MOVE_DIR_OFFLINE,
 	MOVE_BROKER_DOWN,
 	MOVE_NO_ELECTION, /* the leader is down, and another replica could lead */
 	MOVE_NO_LEADER,
-	MOVE_DELETING /* the deletion of the topic has removed the leader */
+	MOVE_NO_ISR,   /* no leader, and no replica is known to have been in sync */
+	MOVE_DELETING, /* the deletion of the topic has removed the leader */
+	MOVE_BLOCKERS
 };
 
 /* What the last update changed. */
@@ -140,6 +149,11 @@ static inline bool move_is_active(const struct move *mv)
 static inline bool move_has_ended(const struct move *mv)
 {
 	return mv->phase > MOVE_LEFTOVER;
+}
+
+static inline bool move_waits_for_controller(const struct move *mv)
+{
+	return mv->blocker == MOVE_CONTROLLER || mv->blocker == MOVE_NO_CONTROLLER;
 }
 
 static inline wall_ms move_phase_since(const struct move *mv)

@@ -297,7 +297,7 @@ static void add_move(struct health_causes *all, const struct move *mv)
 
 	if (!cause && (mv->blocker == MOVE_DIR_OFFLINE || mv->blocker == MOVE_NO_LEADER))
 		cause = find(all, CAUSE_DIR_OFFLINE, mv->waits_for, 0);
-	if (!cause && mv->blocker == MOVE_CONTROLLER)
+	if (!cause && move_waits_for_controller(mv))
 		cause = find(all, CAUSE_NO_CONTROLLER, BROKER_NONE, 0);
 	if (!cause)
 		cause = add(all, CAUSE_MOVE_STUCK, mv->waits_for, mv->blocker);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns the sizes that brokers report into bytes done, rates, times and stalls. */
+/* Turns the sizes that brokers report into bytes done, rates and times. */
 #include "base/array.h"
 #include "base/mem.h"
 #include "core/rates/rates.h"
@@ -164,35 +164,6 @@ void copies_complete(struct moves *all, struct move *mv)
 	}
 }
 
-static bool shares_rate(struct moves *all, const struct move *mv, const struct copy *copy)
-{
-	if (move_is_between_dirs(mv) || copy->throttle == INT64_MAX)
-		return false;
-	if (!all->sharers)
-		all->sharers = throttle_sharers_of(all->cl);
-	return all->sharers[cluster_broker_place(all->cl, copy->broker)].n > 0;
-}
-
-/* Brokers serve their copies in turn, so a copy may pause for long while others grow. */
-static enum move_blocker stall_cause(
-	struct moves *all, const struct move *mv, const struct copy *copy)
-{
-	mono_ms received = inflow_of(all, copy->broker, copy->is_between_dirs)->received;
-	mono_ms sent = inflow_of(all, copy->source, copy->is_between_dirs)->sent;
-	mono_ms others = copy->has_leader_throttle ? mono_latest(received, sent) : received;
-	bool is_unchanged = !copy->has_grown && copy->size > 0;
-
-	if (others.ms && mono_since(copy->seen, others) < copy->patience)
-		return MOVE_OTHER_COPIES;
-	if (copy_left(copy) == 0 && !move_is_between_dirs(mv))
-		return is_unchanged ? MOVE_OLD_COPY : MOVE_NOT_IN_ISR;
-	if (copy->has_leader_throttle)
-		return MOVE_LEADER_THROTTLE;
-	if (shares_rate(all, mv, copy))
-		return MOVE_SHARED_RATE;
-	return is_unchanged && copy->has_old_log ? MOVE_OLD_COPY : MOVE_NO_GROWTH;
-}
-
 /* A broker serves its reassigned replicas evenly, and its moves between log dirs one by one. */
 static struct eta copy_eta(struct moves *all, const struct copy *copy)
 {
@@ -215,9 +186,7 @@ static struct eta copy_eta(struct moves *all, const struct copy *copy)
 static int64_t rate_copy(
 	struct moves *all, struct move *mv, const struct copy *copy, struct eta *eta)
 {
-	dur_ms idle = mono_since(copy->seen, copy->grew);
 	int64_t rate = meter_rate(&copy->meter);
-	enum move_blocker cause;
 
 	if (copy->is_blocked)
 		return 0;
@@ -227,12 +196,8 @@ static int64_t rate_copy(
 	}
 	if (cluster_is_stale(all->cl) && !move_is_between_dirs(mv))
 		return -1; /* the reassignment may have ended */
-	cause = stall_cause(all, mv, copy);
-	if (idle >= copy->patience || (idle > 0 && copy->size == 0 && cause == MOVE_OTHER_COPIES)) {
-		move_block(mv, cause, cause == MOVE_LEADER_THROTTLE ? copy->source : copy->broker,
-			(struct since){ moves_wall(all, copy->grew), copy->has_grown });
+	if (move_block_if_stalled(all, mv, copy))
 		return 0;
-	}
 	if (broker_has_stopped_answering(all->cl, copy->source))
 		return -1;
 	if (rate > 0 && rate <= copy->writes)

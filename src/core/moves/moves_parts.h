@@ -122,6 +122,9 @@ void copy_sample(struct moves *all, const struct move *mv, struct copy *copy);
 void copies_complete(struct moves *all, struct move *mv);
 void copies_rate(struct moves *all, struct move *mv);
 
+/* stalls.c. Returns false if the copy grows, or may still begin to. */
+bool move_block_if_stalled(struct moves *all, struct move *mv, const struct copy *copy);
+
 /* inflows.c. A pointer to an inflow is valid until the next inflow_of. */
 struct inflow *inflow_of(struct moves *all, int32_t broker, bool is_between_dirs);
 /* NULL if the broker has had no copy lately. */

@@ -88,17 +88,29 @@ static bool lacks_leader(const struct partition *pt)
 static void block_without_leader(struct moves *all, struct move *mv, const struct partition *pt)
 {
 	struct ids candidates = health_candidates(pt);
+	int32_t needed = candidates.n ? candidates.v[0] : mv->last_leader;
 	bool has_successor = false;
 
 	for (size_t i = 0; pt->leader >= 0 && i < pt->n_isr; i++)
 		has_successor |= cluster_broker_alive(all->cl, pt->isr[i]) == KNOW_PRESENT;
 	if (!has_successor)
-		move_block(mv, MOVE_NO_LEADER, candidates.n ? candidates.v[0] : mv->last_leader,
+		move_block(mv, needed == BROKER_NONE ? MOVE_NO_ISR : MOVE_NO_LEADER, needed,
 			pt->offline_since);
 	else if (moves_has_passed(
 			 all, anchor_at(all, &mv->pickup, pt->offline_since.at), PICKUP_MS))
 		move_block(mv, MOVE_NO_ELECTION, pt->leader,
 			(struct since){ mv->pickup.at, pt->offline_since.exact });
+}
+
+static void block_on_controller(
+	const struct cluster *cl, struct move *mv, const struct partition *pt)
+{
+	struct since since = { .at = pt->changed, .exact = true };
+
+	if (cl->controller_fact.know == KNOW_PRESENT && cl->controller.broker != BROKER_NONE)
+		move_block(mv, MOVE_CONTROLLER, cl->controller.broker, since);
+	else
+		move_block(mv, MOVE_NO_CONTROLLER, BROKER_NONE, since);
 }
 
 /* The last poll of the topic's configs is from before kafops saw the move. */
@@ -179,7 +191,7 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 {
 	const struct cluster *cl = all->cl;
 	bool is_synced = true, ignores_kept = may_end_without_kept(cl, pt);
-	bool is_overdue = mv->blocker == MOVE_CONTROLLER ||
+	bool is_overdue = move_waits_for_controller(mv) ||
 		(mv->phase == MOVE_FINISHING && !cluster_is_stale(cl) &&
 			moves_has_passed(all, move_phase_since(mv), FINISH_MS));
 
@@ -201,10 +213,7 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 		return;
 	mv->phase = is_synced ? MOVE_FINISHING : MOVE_WAITING;
 	if (is_synced && is_overdue)
-		move_block(mv, MOVE_CONTROLLER,
-			cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker
-								 : BROKER_NONE,
-			(struct since){ pt->changed, true });
+		block_on_controller(cl, mv, pt);
 	else if (is_synced)
 		moves_has_passed(all, all->now, FINISH_MS);
 }

@@ -4,7 +4,6 @@
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
-#include "core/configs/retention.h"
 #include "core/throttles/throttle_effect.h"
 
 #include <string.h>
@@ -14,7 +13,7 @@
 #define RAISE_THROTTLE "raise the throttle ({throttle}), if disks and network have room."
 
 /* In these texts, @ is the id of the broker that the move is waiting for. */
-static const struct move_advice by_blocker[] = {
+static const struct move_advice by_blocker[MOVE_BLOCKERS] = {
 	[MOVE_KEPT_REPLICA] = { "@ is out of sync",
 		"The partition keeps its replica on broker @, which is out of sync.",
 		"The move ends when all target replicas are in sync.",
@@ -35,6 +34,9 @@ static const struct move_advice by_blocker[] = {
 		"move.",
 		"A change of the partition's state, or a new controller, ends the move.",
 		"Press 1 to check the controller, and read controller.log on broker @." },
+	[MOVE_NO_CONTROLLER] = { "no controller",
+		"All target replicas are in sync, but no controller is known.",
+		"The next controller ends the move.", "Press 1 to check the controller." },
 	[MOVE_NOT_IN_ISR] = { "@ isn't in the ISR",
 		"The copy on broker @ has the leader's size, but hasn't joined the ISR.",
 		"The move ends when the leader adds the replica to the ISR.",
@@ -45,6 +47,15 @@ static const struct move_advice by_blocker[] = {
 		"try the inter-broker addresses. Then search "
 		"server.log of broker @ for this partition. A restart retries the "
 		"copy. " CHECK_RESTART },
+	[MOVE_DIR_COPY_FAILED] = { "copy has stopped on @",
+		"The copy on broker @ doesn't grow. The broker has probably given it up after an "
+		"error, "
+		"such as \"Offset mismatch for the future replica\" in its server.log.",
+		"The broker doesn't retry a failed copy, even if you request the same move again.",
+		"Restart broker @, which continues its moves. " CHECK_RESTART
+		" Or move the replica to its current log dir, then to the target log dir. That can "
+		"turn "
+		"off its retention until the next restart." },
 	[MOVE_SHARED_RATE] = { "rate is shared on @", NULL,
 		"All that a listed follower fetches counts against the throttle of broker @. The "
 		"copy gets only the rest, which can be nothing.",
@@ -56,6 +67,21 @@ static const struct move_advice by_blocker[] = {
 		"The copy gets only the rest, which can be nothing.",
 		"On broker @, " RAISE_THROTTLE
 		" If that doesn't help, search the target's server.log for this partition." },
+	[MOVE_SMALL_SEGMENTS] = { "check segment.bytes",
+		"The copy doesn't grow. A batch may be larger than the topic's segment.bytes. If "
+		"so, raise "
+		"that to max.message.bytes, cancel the move, and start it again.",
+		"No replica can copy such a batch, and a restart alone doesn't help.",
+		"Search the target's server.log for RecordBatchTooLargeException. If it has none, "
+		"check "
+		"that the throttle is above the write rate." },
+	[MOVE_REMOTE_STORAGE] = { "check remote storage",
+		"The copy on broker @ hasn't begun. A copy of a tiered topic first reads remote "
+		"storage.",
+		"If remote storage has failed, the copy begins by itself after the repair.",
+		"Check remote storage and the topic __remote_log_metadata. Then search server.log "
+		"of "
+		"broker @ for this partition." },
 	[MOVE_REFUSED] = { "@ refuses its replica",
 		"Broker @ has a log of the partition, but doesn't use it. The likely cause is "
 		"another topic id.",
@@ -86,12 +112,16 @@ static const struct move_advice by_blocker[] = {
 		"The copy continues when the partition has a leader.",
 		"Bring back broker @ with its data. If it is lost, {rescue}. Don't force an "
 		"unclean election with Kafka's tool: an incomplete copy could become the leader." },
+	[MOVE_NO_ISR] = { "no leader", "The partition has no leader and no in-sync replica.",
+		"The copy starts when the partition has a leader.",
+		"Press 1 to check the brokers and the controller." },
 	[MOVE_DELETING] = { "topic is being deleted",
 		"The topic is being deleted, so nothing is copied.",
 		"The move ends when the topic is deleted. Kafka refuses to cancel it.",
 		"Press 4 to see what the deletion is waiting for." },
 };
 
+/* Other words for MOVE_BROKER_DOWN and MOVE_CONTROLLER. */
 static const struct move_advice kept_down = { "broker @ is down",
 	"Broker @ is down. The partition keeps its replica there.",
 	"The move ends only when all target replicas are in sync, also the one on broker @.",
@@ -100,36 +130,10 @@ static const struct move_advice kept_down = { "broker @ is down",
 static const struct move_advice dirs_down = { "broker @ is down", "Broker @ is down.",
 	"When broker @ starts, it continues with the data that is on its disk.",
 	"Start broker @." };
-static const struct move_advice dirs_failed = { "no progress on @",
-	"The copy on broker @ doesn't grow. The broker has probably given it up after an error, "
-	"such as \"Offset mismatch for the future replica\" in its server.log.",
-	"The broker doesn't retry a failed copy, even if you request the same move again.",
-	"Restart broker @, which continues its moves. " CHECK_RESTART
-	" Or move the replica to its current log dir, then to the target log dir. That can turn "
-	"off its retention until the next restart." };
-static const struct move_advice no_controller = { "no controller",
-	"All target replicas are in sync, but no controller is known.",
-	"The next controller ends the move.", "Press 1 to check the controller." };
 static const struct move_advice idle_quorum = { "controller @ is idle",
 	"All target replicas are in sync, but the controller (node @) hasn't ended the move.",
 	"A change of the partition's state ends the move.",
 	"Press 1 to check the controllers, and read the log of node @." };
-static const struct move_advice remote_unread = { "check remote storage",
-	"The copy on broker @ hasn't begun. A copy of a tiered topic first reads remote "
-	"storage.",
-	"If remote storage has failed, the copy begins by itself after the repair.",
-	"Check remote storage and the topic __remote_log_metadata. Then search server.log of "
-	"broker @ for this partition." };
-static const struct move_advice small_segments = { "check segment.bytes",
-	"The copy doesn't grow. A batch may be larger than the topic's segment.bytes. If so, raise "
-	"that to max.message.bytes, cancel the move, and start it again.",
-	"No replica can copy such a batch, and a restart alone doesn't help.",
-	"Search the target's server.log for RecordBatchTooLargeException. If it has none, check "
-	"that the throttle is above the write rate." };
-static const struct move_advice no_isr = { "no leader",
-	"The partition has no leader and no in-sync replica.",
-	"The copy starts when the partition has a leader.",
-	"Press 1 to check the brokers and the controller." };
 
 static const char *with_broker(const char *text, int32_t broker, struct arena *ar)
 {
@@ -150,56 +154,18 @@ static const char *sharers_text(const struct cluster *cl, int32_t id, struct are
 	return text;
 }
 
-static bool may_wait_for_remote(const struct cluster *cl, const struct move *mv)
-{
-	const struct topic *tp = cluster_topic_find(cl, mv->topic);
-	/* A leader without local records has the size of an empty copy. */
-	bool stands = mv->blocker == MOVE_NO_GROWTH || mv->blocker == MOVE_NOT_IN_ISR;
-
-	if (!stands || mv->progress.done > 0)
-		return false;
-	return tp && topic_has_remote_data(cl, tp);
-}
-
-static bool may_exceed_segment(const struct cluster *cl, const struct move *mv)
-{
-	/* Kafka's default limit is 1 MiB and this header. So few bytes explain nothing. */
-	enum { BATCH_HEADER_BYTES = 12 };
-	const struct topic *tp = cluster_topic_find(cl, mv->topic);
-	const struct broker *br = cluster_broker_find(cl, mv->waits_for);
-	bool is_cause_guessed = mv->blocker == MOVE_NO_GROWTH || mv->blocker == MOVE_OLD_COPY ||
-		mv->blocker == MOVE_LEADER_THROTTLE || mv->blocker == MOVE_SHARED_RATE;
-
-	if (!tp || !is_cause_guessed)
-		return false;
-	const char *largest = kafka_config_find(&tp->config, "max.message.bytes");
-
-	if (!largest)
-		largest = broker_setting(br, "message.max.bytes");
-	return retention_of(tp, br).segment_bytes <
-		retention_limit(largest, 1) - BATCH_HEADER_BYTES;
-}
-
 static struct move_advice blocker_advice(
 	const struct cluster *cl, const struct move *mv, struct arena *ar)
 {
 	struct move_advice ad = by_blocker[mv->blocker];
 	int32_t id = mv->waits_for;
 
-	if (id == BROKER_NONE && mv->blocker != MOVE_DELETING)
-		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
 	if (mv->blocker == MOVE_CONTROLLER && behaviour_of(cl)->has_quorum)
 		ad = idle_quorum;
 	if (mv->blocker == MOVE_SHARED_RATE)
 		ad.why = sharers_text(cl, id, ar);
 	if (mv->blocker == MOVE_BROKER_DOWN && !ids_has(mv->adding.v, mv->adding.n, id))
 		ad = move_is_between_dirs(mv) ? dirs_down : kept_down;
-	if (move_is_between_dirs(mv) && mv->blocker == MOVE_NO_GROWTH)
-		ad = dirs_failed;
-	if (may_exceed_segment(cl, mv))
-		ad = small_segments;
-	if (may_wait_for_remote(cl, mv))
-		ad = remote_unread;
 	return (struct move_advice){ with_broker(ad.brief, id, ar), with_broker(ad.why, id, ar),
 		with_broker(ad.next, id, ar), with_broker(ad.help, id, ar) };
 }

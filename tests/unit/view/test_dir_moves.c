@@ -20,7 +20,7 @@ static void a_stalled_dir_move_has_no_end(void **state)
 {
 	load("fixture-a.zktree");
 	play("LD-02-stuck.logdirs.jsonl", 1, 5);
-	assert_shows(&move_list, "0 ? stuck 4m: no progress");
+	assert_shows(&move_list, "0 ? stuck 4m: copy has stopped");
 }
 
 static const struct move *future_after_10_s(int size)

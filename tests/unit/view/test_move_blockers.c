@@ -121,6 +121,94 @@ static void a_replica_that_is_being_created_is_not_refused(void **state)
 	assert_int_equal(report(unused)->blocker, MOVE_REFUSED);
 }
 
+static const struct move *stall_with_config(const char *config, int copy_mb)
+{
+	set("/config/topics/orders", arena_printf(ar, "{\"version\":1,\"config\":{%s}}", config));
+	for (int i = 0; i < 4; i++)
+		sizes(100, copy_mb);
+	return update();
+}
+
+static void a_stalled_copy_names_segments_that_a_batch_can_exceed(void **state)
+{
+	static const char small[] = "\"segment.bytes\":\"1000\",\"max.message.bytes\":\"2000\"";
+	static const char usual[] = "\"segment.bytes\":\"2000\",\"max.message.bytes\":\"2012\"";
+
+	load("RP-05-api-style.zktree");
+	sizes(100, 0);
+	sizes(100, 10);
+	assert_int_equal(stall_with_config(small, 10)->blocker, MOVE_SMALL_SEGMENTS);
+	assert_shows(&move_list, "check segment.bytes");
+	assert_int_equal(stall_with_config(usual, 10)->blocker, MOVE_NO_GROWTH);
+}
+
+static void only_a_copy_that_has_not_begun_waits_for_remote_storage(void **state)
+{
+	static const char tiered[] = "\"remote.storage.enable\":\"true\"";
+
+	load("RP-05-api-style.zktree");
+	assert_int_equal(stall_with_config(tiered, 0)->blocker, MOVE_REMOTE_STORAGE);
+	assert_shows(&move_list, "check remote storage");
+	assert_int_equal(stall_with_config(tiered, 10)->blocker, MOVE_NO_GROWTH);
+}
+
+static void a_move_without_a_controller_stays_stuck(void **state)
+{
+	load("RP-05-api-style.zktree");
+	set_state(1, "1,2,3,4");
+	set("/controller", NULL);
+	assert_int_equal(after(30000)->blocker, MOVE_NO_CONTROLLER);
+	assert_int_equal(set_state(2, "1,2,3,4")->blocker, MOVE_NO_CONTROLLER);
+	assert_shows(&move_list, "no controller");
+}
+
+/* Returns the page's table, from its first row on. */
+static const char *table_of_causes(void)
+{
+	size_t size;
+	char *page = case_read("../../doc/stuck-moves.md", &size);
+	const char *rule = strstr(page, "|---|---|---|\n");
+
+	assert_non_null(rule);
+	const char *table = arena_strdup(ar, strchr(rule, '\n'));
+
+	mem_free(&page);
+	return table;
+}
+
+static void the_manual_has_one_row_for_each_blocker(void **state)
+{
+	const char *table = table_of_causes();
+	const char *row_below = table + strlen(table);
+	int n_rows = 0;
+
+	load("RP-05-api-style.zktree");
+	throttle_target(1000);
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"*\"}}");
+	struct move mv = *update();
+
+	mv.waits_for = 4;
+	for (mv.blocker = MOVE_UNBLOCKED + 1; mv.blocker < MOVE_BLOCKERS; mv.blocker++) {
+		struct move_advice advice = move_advice(fixture_cluster(fx), &mv, ar);
+		const char *shown = mv.blocker == MOVE_OTHER_COPIES ? move_phase_name(MOVE_QUEUED)
+								    : advice.brief;
+
+		if (!shown || !advice.why || !advice.next || !advice.help)
+			fail_msg("move_text.c lacks a text for blocker %d", mv.blocker);
+		const char *row = strstr(table, arena_printf(ar, "| `%s` |", shown));
+
+		if (!row)
+			fail_msg("doc/stuck-moves.md has no row for `%s`", shown);
+		if (row >= row_below)
+			fail_msg("doc/stuck-moves.md must list `%s` higher up", shown);
+		row_below = row;
+	}
+	for (const char *row = strstr(table, "\n| "); row; row = strstr(row + 1, "\n| "))
+		n_rows++;
+	assert_int_equal(n_rows, MOVE_BLOCKERS - 1);
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_throttled_copy_may_pause_for_15_s),
 	TEST(a_stalled_copy_names_the_list_that_shares_its_rate),
@@ -132,6 +220,10 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_move_that_is_stuck_on_an_old_copy_names_it),
 	TEST(a_replica_that_its_broker_refuses_is_not_copying),
 	TEST(a_replica_that_is_being_created_is_not_refused),
+	TEST(a_stalled_copy_names_segments_that_a_batch_can_exceed),
+	TEST(only_a_copy_that_has_not_begun_waits_for_remote_storage),
+	TEST(a_move_without_a_controller_stays_stuck),
+	TEST(the_manual_has_one_row_for_each_blocker),
 };
 
 UNIT_MAIN()
