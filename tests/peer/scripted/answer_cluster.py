@@ -10,6 +10,7 @@ from . import errors
 from .state import ACL_OPERATIONS, OFFSETS_TOPIC, Log
 
 TAILS_VERSION = 4  # of Metadata; only librdkafka sends it
+VOLUMES_VERSION = 4  # of DescribeLogDirs
 PARTITIONS_PER_PAGE = 2
 QUORUM_CLOCK_MS = 90000
 
@@ -174,7 +175,38 @@ def requested_replicas(body):
     return wanted if count >= 0 else None
 
 
+def requested_compact_replicas(body):
+    """The same for the flexible versions."""
+    count = take_count(body)
+    wanted = set()
+    for _ in range(count):
+        name = take_compact_text(body)
+        wanted.update((name, take(body, "i")) for _ in range(take_count(body)))
+        body.read(1)
+    return wanted if count >= 0 else None
+
+
+def dirs_with_volumes(request):
+    wanted = requested_compact_replicas(request.body)
+    request.begin("dirs" if wanted is None else "sizes")
+    error = request.error()
+    if error == errors.CLUSTER_AUTHORIZATION_FAILED:
+        return pack("ih", 0, error) + compact_array([]) + b"\0"
+    total = request.cluster.brokers[request.broker].volume_bytes
+    stored = stored_replicas(request, None)
+    entries = []
+    for path, topics in stored_replicas(request, wanted).items():
+        used = sum(size for replicas in stored[path].values() for _, size, _, _ in replicas)
+        listed = [compact_text(name) + compact_array([pack("iqq?b", *one, 0) for one in replicas]) + b"\0"
+                  for name, replicas in topics.items() if not error]
+        entries.append(pack("h", error) + compact_text(path) + compact_array(listed)
+                       + pack("qqb", total, total - used, 0))
+    return pack("ih", 0, 0) + compact_array(entries) + b"\0"
+
+
 def dirs(request):
+    if request.version == VOLUMES_VERSION:
+        return dirs_with_volumes(request)
     wanted = requested_replicas(request.body)
     request.begin("dirs" if wanted is None else "sizes")
     error = request.error()
@@ -182,13 +214,14 @@ def dirs(request):
         return pack("i", 0) + array([])
     entries = []
     for path, topics in stored_replicas(request, wanted).items():
-        listed = [] if error else [text(name) + array(replicas) for name, replicas in topics.items()]
+        listed = [] if error else [text(name) + array([pack("iqq?", *one) for one in replicas])
+                                   for name, replicas in topics.items()]
         entries.append(pack("h", error) + text(path) + array(listed))
     return pack("i", 0) + array(entries)
 
 
 def stored_replicas(request, wanted):
-    """By log dir and topic."""
+    """By log dir and topic. A replica is its partition, size and lag, and whether it is a future one."""
     roles = request.cluster.brokers[request.broker].log_dirs
     stored = {path: collections.defaultdict(list) for path in roles}
     for name, topic in request.cluster.topics.items():
@@ -199,7 +232,7 @@ def stored_replicas(request, wanted):
             if is_wanted and request.broker in part.replicas and part.size is not None:
                 spread = zlib.crc32(name.encode()) + number
                 for path, size, is_future in copies(roles, request.broker, part, spread):
-                    stored[path][name].append(pack("iqq?", number, size, 0, is_future))
+                    stored[path][name].append((number, size, 0, is_future))
     return stored
 
 

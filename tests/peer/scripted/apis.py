@@ -59,7 +59,7 @@ BY_NAME = {
     "abort": Api(27, answer_changes.abort, 1),
     "acls": Api(29, answer_logs.acls, 2),
     "configs": Api(32, answer_configs.describe),
-    "dirs": Api(35, answer_cluster.dirs),
+    "dirs": Api(35, answer_cluster.dirs, 2),
     "authenticate": Api(36, answer_login.authenticate),
     "validate": Api(37, answer_changes.validate),
     "elect": Api(43, answer_changes.elect),
