@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/array.h"
+#include "base/str.h"
 #include "ui/views/help.h"
 #include "ui/terminal/keymap.h"
 
@@ -192,6 +194,113 @@ static void docgen_help_line(const char *key, const char *text, void *ctx)
 	}
 }
 
+/* A heading of KEYS. It has the keys that work only on its pages. */
+static const struct key_area {
+	const char *title;
+	uint64_t pages;
+	uint64_t usual; /* the keys of this place don't name it */
+} key_areas[] = {
+	{ "Everywhere", 0, IN_ALL },
+	{ "Lists", 0, IN_LISTS },
+	{ "Several views", 0, 0 },
+	{ "The overview, problems and duties", IN_OVERVIEW | IN_PROBLEM | IN_DUTIES, 0 },
+	{ "The list of topics", IN_TOPICS, IN_TOPICS },
+	{ "A topic and its config", IN_CONFIGURING | IN_OFFLINE, 0 },
+	{ "Brokers", IN_ANY_BROKER | IN_BROKER_CONFIGS, IN_BROKERS },
+	{ "Deletions", IN_DELETION | IN_STRAYS, IN_DELETION },
+	{ "Moves and runs", IN_STEERING | IN_REPORT | IN_CANCEL | IN_THROTTLES, IN_STEERING },
+	{ "Editing a plan", IN_PLAN, IN_PLAN },
+	{ "The other pages of a plan", IN_PLANNING, 0 },
+	{ "Events", IN_ANY_EVENT, IN_ANY_EVENT },
+	{ "Groups", IN_PEEKING, IN_ANY_GROUP },
+	{ "Confirming a change", IN_CONFIRMING, IN_CONFIRM },
+	{ "In a replay", IN_REPLAY, IN_REPLAY },
+	{ "While you type a line", IN_PROMPT, IN_PROMPT },
+};
+enum { AREA_EVERYWHERE, AREA_LISTS, AREA_SEVERAL };
+
+static size_t area_of(uint64_t where)
+{
+	if (where == IN_LISTS)
+		return AREA_LISTS;
+	if (where == IN_ALL || where == IN_WRITING || where == IN_PANES || where == IN_OPENING || where == IN_HELP)
+		return AREA_EVERYWHERE;
+	for (size_t i = 0; i < array_length(key_areas); i++)
+		if ((where & ~key_areas[i].pages) == 0)
+			return i;
+	return AREA_SEVERAL;
+}
+
+static void docgen_key(const struct action_row *row, bool names_place)
+{
+	char command[64];
+
+	snprintf(command, sizeof(command), ":%s", row->name);
+	docgen_entry(*row->keys ? row->keys : command, NULL, row->help);
+	if (names_place) {
+		fputs("[", stdout);
+		docgen_text(keymap_place(row->where));
+		fputs("]\n", stdout);
+	}
+}
+
+static void docgen_keys(void)
+{
+	for (size_t i = 0; i < array_length(key_areas); i++) {
+		docgen_heading(key_areas[i].title);
+		for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++)
+			if (area_of(keymap_row(a)->where) == i)
+				docgen_key(keymap_row(a), keymap_row(a)->where != key_areas[i].usual);
+	}
+}
+
+/* A filter word is explained once. Each later list only names it. */
+struct filter_words {
+	struct strbuf explained; /* lines of word and help */
+	struct strbuf repeated;  /* in the present list */
+};
+
+static void docgen_repeated_words(struct filter_words *words)
+{
+	if (words->repeated.len == 0)
+		return;
+	fputs(".PP\nAs above: ", stdout);
+	docgen_text(words->repeated.s);
+	putchar('\n');
+	strbuf_clear(&words->repeated);
+}
+
+static void docgen_filter_line(const char *word, const char *help, void *ctx)
+{
+	struct filter_words *words = ctx;
+	SCOPED_STRBUF(line);
+
+	if (!word) {
+		docgen_repeated_words(words);
+		docgen_heading(help);
+		return;
+	}
+	strbuf_printf(&line, "\n%s %s\n", word, help);
+	if (strstr(words->explained.s, line.s)) {
+		strbuf_printf(&words->repeated, "%s`%s`", words->repeated.len > 0 ? ", " : "", word);
+		return;
+	}
+	strbuf_put(&words->explained, line.s);
+	docgen_entry(word, NULL, help);
+}
+
+static void docgen_filter(void)
+{
+	struct filter_words words;
+
+	strbuf_init(&words.explained);
+	strbuf_init(&words.repeated);
+	help_filter(&(struct help_sink){ docgen_filter_line, &words }, 0);
+	docgen_repeated_words(&words);
+	strbuf_fini(&words.explained);
+	strbuf_fini(&words.repeated);
+}
+
 static bool docgen_block(const char *name)
 {
 	static const struct help_sink help = { docgen_help_line, NULL };
@@ -202,11 +311,10 @@ static bool docgen_block(const char *name)
 		docgen_options();
 	else if (!strcmp(name, "examples"))
 		docgen_examples();
-	else if (!strcmp(name, "keys")) {
-		help_all_keys(&help);
-		help_typing(&help);
-	} else if (!strcmp(name, "filter"))
-		help_filter(&help, 0);
+	else if (!strcmp(name, "keys"))
+		docgen_keys();
+	else if (!strcmp(name, "filter"))
+		docgen_filter();
 	else if (!strcmp(name, "states"))
 		help_states(&help);
 	else if (!strcmp(name, "marks"))

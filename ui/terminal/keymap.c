@@ -132,7 +132,7 @@ const char *keymap_place(uint64_t where)
 	case IN_ALL: return "Everywhere";
 	case IN_LISTS: return "Lists";
 	case IN_WRITING: return "Everywhere but in a plan or a record";
-	case IN_PLANNED: return "Plan: from the matrix on";
+	case IN_PLANNED: return "An open plan";
 	case IN_FORMS: return "Plan: the goal and the start";
 	case IN_FOLLOWING: return "Moves and a move";
 	case IN_ANY_RUN: return "Runs and a run";

@@ -47,7 +47,7 @@ static void help_place(const struct help_sink *si, uint64_t place)
 	}
 }
 
-void help_typing(const struct help_sink *si)
+static void help_typing(const struct help_sink *si)
 {
 	help_place(si, IN_PROMPT);
 }
@@ -76,32 +76,6 @@ static void help_section(const struct help_sink *si, const char *title, uint64_t
 			help_title(si, title);
 		title = NULL;
 		help_action(si, row);
-	}
-}
-
-/* The next higher `where` in the key table, which follows the order of views.def. IN_PROMPT is the last. */
-static uint64_t place_after(uint64_t place)
-{
-	uint64_t next = IN_PROMPT;
-
-	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++)
-		if (keymap_row(a)->where > place && keymap_row(a)->where < next)
-			next = keymap_row(a)->where;
-	return next;
-}
-
-/* For the manual: all of them, by place. The general places come first. */
-void help_all_keys(const struct help_sink *si)
-{
-	help_place(si, IN_ALL);
-	help_place(si, IN_WRITING);
-	help_place(si, IN_LISTS);
-	help_place(si, IN_OPENING);
-	for (uint64_t place = place_after(0); place != IN_PROMPT; place = place_after(place)) {
-		bool is_general = place == IN_ALL || place == IN_WRITING || place == IN_LISTS || place == IN_OPENING;
-
-		if (!is_general)
-			help_place(si, place);
 	}
 }
 

@@ -21,10 +21,8 @@ struct help_sink {
 
 /* The parts of the help. `where` selects the keys and filter words: IN_*, with IN_REPLAY in a replay, or 0 for all, as in the
  * manual. help_page takes `where` as its `arg`, a decimal number. */
-void help_all_keys(const struct help_sink *si);
 void help_filter(const struct help_sink *si, uint64_t where);
 void help_states(const struct help_sink *si);
 void help_marks(const struct help_sink *si);
-void help_typing(const struct help_sink *si);
 
 #endif
