@@ -159,7 +159,7 @@ completion/kafops.fish: man/completion$(EXEEXT)
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
 	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/production.md doc/rescue.md doc/disks.md doc/runs.md doc/speed.md doc/without-zookeeper.md \
-	doc/brokers.md doc/events.md doc/topics.md \
+	doc/brokers.md doc/events.md doc/stuck-moves.md doc/topics.md \
 	doc/tutorial.md doc/tutorial-deletion.svg doc/tutorial-fault.svg doc/tutorial-plan.svg
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
@@ -171,7 +171,9 @@ update-docs: man/docgen$(EXEEXT)
 	man/docgen$(EXEEXT) $(srcdir)/man/kafops.1 >man/kafops.1.new
 	cmp -s man/kafops.1.new $(srcdir)/man/kafops.1 || cp man/kafops.1.new $(srcdir)/man/kafops.1
 	rm -f man/kafops.1.new
-.PHONY: check-docs update-docs
+update-examples: kafops$(EXEEXT)
+	GENERATE=1 top_builddir=$(abs_builddir) bash $(srcdir)/tests/peer/340-the-manual-shows-real-output.sh
+.PHONY: check-docs update-docs update-examples
 
 # ---- tests ------------------------------------------------------------------
 # A program in test_programs needs no more lines if it has one source file of the
