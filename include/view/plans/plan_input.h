@@ -35,7 +35,7 @@ bool plan_input_dirs(
 /* "3:d1, 5:/data/d2" sets the goal's excluded log dirs. */
 bool plan_input_avoided_dirs(
 	struct goal *goal, const struct cluster *cl, const char *text, struct err *err);
-/* A rate, a time, or "none". "50m" and "50M" could be both, and are refused. */
+/* A rate, a time, or "none". "50M" is a rate. "50m" could be both, and is refused. */
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err);
 /* A rate, or "none" for 0. For prompts that take no time. */
 bool plan_input_rate(const char *text, int64_t *rate, struct err *err);

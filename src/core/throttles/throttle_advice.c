@@ -16,10 +16,12 @@ const char *throttle_rate_text(int64_t rate, struct arena *ar)
 {
 	const char *prefix = "kMGTPE";
 	int64_t digits = rate, unit = 1000;
+	/* 500 KiB are also 512 kB, and 128 MB are also 125,000 KiB. */
+	bool is_binary = rate % 1024 == 0 && rate % 1000000 != 0;
 
 	while (digits >= 1000 && digits % 10 == 0)
 		digits /= 10;
-	if (rate < unit || digits >= 1000 || (rate % 1024 == 0 && rate % 1000 != 0))
+	if (rate < unit || digits >= 1000 || is_binary)
 		return arena_printf(ar, "%s/s", UNITS_BYTES(rate));
 	for (; rate / unit >= 1000; unit *= 1000)
 		prefix++;

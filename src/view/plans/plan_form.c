@@ -126,21 +126,6 @@ static void restore_choices(struct plan_form *form)
 		keep_choices(form);
 }
 
-/* A time to finish in can take the place of a rate. */
-static bool accepts_time(struct plan_form *form)
-{
-	struct plan_settings before = form->fa.settings;
-	struct arena *ar = arena_new(0);
-	bool has_rate;
-
-	form->fa.settings.throttle = 0;
-	form->fa.settings.within = ANY_TIME_MS;
-	has_rate = forecast_of_traffic(form->ed->check, ar).throttle > 0;
-	form->fa.settings = before;
-	arena_free(&ar);
-	return has_rate;
-}
-
 void plan_form_reset_throttles(struct plan_form *form, int64_t dir_throttle)
 {
 	copy_pacing(form, NULL, NULL);
@@ -156,14 +141,9 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 {
 	struct plan_settings before = form->fa.settings;
 	bool had_chosen = form->has_chosen_throttle;
-	int64_t rate;
 
-	if (plan_input_rate(text, &rate, NULL) && !accepts_time(form)) {
-		form->fa.settings.throttle = rate;
-		form->fa.settings.within = 0;
-	} else if (!plan_input_throttle(&form->fa.settings, text, err)) {
+	if (!plan_input_throttle(&form->fa.settings, text, err))
 		return false;
-	}
 	form->has_chosen_throttle = true;
 	form->version++;
 	if (update_throttle(form) > 0 || form->fa.settings.within == 0) {

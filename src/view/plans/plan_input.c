@@ -254,14 +254,15 @@ bool plan_input_throttle(struct plan_settings *settings, const char *text, struc
 	int length = (int)strspn(number, "0123456789.");
 	int64_t rate = 0;
 	dur_ms time = 0;
-	bool is_time = *unit_of(text) && units_parse_dur(text, &time) && time > 0;
+	bool is_rate = plan_input_rate(text, &rate, NULL);
+	bool is_time = !is_rate && *unit_of(text) && units_parse_dur(text, &time) && time > 0;
 
 	if (is_time && units_parse_bytes(text, &rate))
 		return err_set(err, ERR_USAGE, "Type %.*smin for a time, or %.*sMiB/s for a rate.",
 			length, number, length, number);
 	if (is_time && (time < SECOND_MS || time / SECOND_MS > YEAR_SECONDS))
 		return err_set(err, ERR_USAGE, "Type a time between 1s and 365d.");
-	if (!is_time && !plan_input_rate(text, &rate, NULL)) {
+	if (!is_time && !is_rate) {
 		err_set(err, ERR_USAGE,
 			"Type a rate with a unit (50MiB/s), a time (4h, 90min), or none.");
 		return oddchar_explain(text, err);

@@ -62,6 +62,8 @@ CLAIM(a_throttle_is_echoed_in_the_unit_that_was_typed)
 	assert_string_equal(throttle_rate_text(100000, ar), "100 kB/s");
 	assert_string_equal(throttle_rate_text(2500000000, ar), "2.5 GB/s");
 	assert_string_equal(throttle_rate_text(50 << 10, ar), "50 KiB/s");
+	assert_string_equal(throttle_rate_text(500 << 10, ar), "500 KiB/s");
+	assert_string_equal(throttle_rate_text(128000000, ar), "128 MB/s");
 	assert_string_equal(throttle_rate_text(12 << 20, ar), "12 MiB/s");
 	assert_string_equal(throttle_rate_text(500, ar), "500 B/s");
 }

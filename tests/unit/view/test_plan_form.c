@@ -623,7 +623,7 @@ static void the_pane_of_start_leaves_the_counts_to_the_table(void **state)
 
 static void a_bare_m_is_asked_about_where_a_time_is_possible(void **state)
 {
-	static const char *const typed[] = { "50m", "50 m", "50M", " 50 M ", NULL };
+	static const char *const typed[] = { "50m", " 50 m ", NULL };
 
 	edit(a1, "2,4");
 	for (size_t i = 0; typed[i]; i++) {
@@ -633,6 +633,8 @@ static void a_bare_m_is_asked_about_where_a_time_is_possible(void **state)
 		assert_has(err.text, "Type 50min for a time, or 50MiB/s for a rate");
 	}
 	assert_false(form.has_chosen_throttle);
+	assert_true(plan_form_set_throttle(&form, "10M", NULL));
+	assert_int_equal(form.fa.settings.throttle, 10 << 20);
 }
 
 static void without_a_time_only_a_capital_m_is_a_rate(void **state)
