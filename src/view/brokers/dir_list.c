@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/array.h"
-#include "base/utf8.h"
 #include "core/rates/full_dirs.h"
 #include "dir_fillers.h"
 #include "view/list/view.h"
@@ -256,19 +255,11 @@ static struct value get_host(const struct item *it)
 	return value_text(!address && it->br->link.address[0] ? it->br->link.address : address);
 }
 
-/* Measures once per broker. */
-static size_t host_width(const struct item *it)
-{
-	const char *host = !it->dir || it->dir == it->br->disks->dirs ? get_host(it).text : NULL;
-
-	return host ? utf8_columns(host) : 0;
-}
-
 static struct value get_why(const struct item *it)
 {
 	const char *why = broker_disks_why(it->cl, it->br, it->ar);
 
-	/* The column HOST may show the address already. */
+	/* The page of a log dir has the address. */
 	if (str_same(why, it->br->link.error) && str_same(get_host(it).text, it->br->link.address))
 		why = it->br->link.error + it->br->link.reason_at;
 	/* The head has a refusal once. */
@@ -307,9 +298,9 @@ static const struct field fields[] = {
 	{ get_orphans, "ORPH", "orphans", FIELD_AMOUNT, .min = 4, .need = 6, .json = "orphans" },
 	{ get_total, "TOTAL", "total", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 6, .need = 7,
 		.has_data = has_volumes, .json = "total_bytes" },
-	{ get_as_of, "AS OF", "told", .min = 10, .need = 8 },
-	{ get_host, "HOST", "host", FIELD_NAME | FIELD_BY_TEXT, .min = 9, .fit = 24, .max = 120,
-		.need = 9, .width = host_width },
+	/* For :sort and exported files. The page of a log dir has these two. */
+	{ get_as_of, "AS OF", "told", .min = 10, .need = NEED_NEVER },
+	{ get_host, "HOST", "host", FIELD_NAME | FIELD_BY_TEXT, .min = 9, .need = NEED_NEVER },
 	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT | FIELD_IF_ANY | FIELD_NEEDS_DATA,
 		.min = 20, .fit = 56, .max = 240, .need = 1 },
 	{ get_incoming, "INCOMING", "incoming", FIELD_GROWS | FIELD_NEEDS_DATA, .min = 15,

@@ -96,11 +96,11 @@ static void brokers_that_tell_no_totals_have_no_bar(void **state)
 		"dir /a\ndisks 3\ndir /a\nholds orders 1 size=4096\ndisks 8\n");
 	update(vm, fx, &qu);
 	assert_text(vm, 80,
-		"  BROKER  DIR      STATE      SIZE REPL FUTURE ORPH  AS OF      HOST\n"
-		"       2  /data/d1 online     1.0K    1      0    0  22:13:47   b2.example:9092\n"
-		"       2  /data/d2 online       0B    0      0    0  22:13:47   b2.example:9092\n"
-		"       3  /a       online       0B    0      0    0  22:13:49   b3.example:9092\n"
-		"       8  /a       online     4.0K    1      0    0  22:13:52   b8.example:9092\n");
+		"  BROKER  DIR      STATE      SIZE REPL FUTURE ORPH\n"
+		"       2  /data/d1 online     1.0K    1      0    0\n"
+		"       2  /data/d2 online       0B    0      0    0\n"
+		"       3  /a       online       0B    0      0    0\n"
+		"       8  /a       online     4.0K    1      0    0\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
