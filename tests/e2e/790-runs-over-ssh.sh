@@ -60,7 +60,7 @@ run_survives()
 {
     log_in
     ok '... a new login shows the progress' wait_text -E "RUNNING +$1: 0 of 1 done, 1 moving"
-    keys p && answer yes
+    keys p
     ok '... and pauses the run' poll has_state "$1" paused
     keys c && answer yes
     poll has_state "$1" running

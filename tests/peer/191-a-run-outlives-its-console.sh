@@ -40,8 +40,8 @@ terminals_stop
 is 'after the link has dropped, one process drives the run' "$(run_processes | wc -l)" 1
 open_console
 ok 'the next console opens on that run' wait_text -E 'RUNNING +first'
-keys p && answer yes
-ok '... and can pause it' poll has_state first paused
+keys p
+ok '... and pauses it without a question' poll has_state first paused
 ok 'status shows a run that waits for a person' grep -q 'first is paused' <(alone status)
 keys c && answer yes
 poll has_state first running

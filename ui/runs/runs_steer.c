@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Throttle, pause, resume and stop. A run that this console hasn't started needs a "yes" first. */
+/* Throttle, pause, resume and stop. To resume or stop another console's run needs a "yes". */
 #include "base/oddchar.h"
 #include "core/change/move_commands.h"
 #include "core/change/unsent.h"
@@ -13,8 +13,7 @@ static const struct {
 } verbs[] = {
 	[ORDER_THROTTLE] = { NULL, "New throttle requested." },
 	[ORDER_DIR_THROTTLE] = { NULL, "New throttle requested." },
-	[ORDER_PAUSE] = { "Pause it? (yes or no) ",
-		"Pause requested. The run doesn't finish until you resume it." },
+	[ORDER_PAUSE] = { NULL, "Pause requested. The run doesn't finish until you resume it." },
 	[ORDER_CONTINUE] = { "Resume it? (yes or no) ", "Requested to resume the run." },
 	[ORDER_STOP] = { "Stop it? (yes or no) ",
 		"Stop requested. The partitions that are moving will finish." },
@@ -133,7 +132,7 @@ void runs_steer(struct console *co, enum run_verb verb)
 				  "waiting for.",
 			help);
 	}
-	if (*help)
+	if (*help && verbs[verb].question)
 		console_ask(co,
 			(struct ui_question){ verbs[verb].question, help, .answer = confirm_order },
 			"");

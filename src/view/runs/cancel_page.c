@@ -141,6 +141,18 @@ static void put_section(struct view *view, const enum section *sections, enum se
 			pg, "", CELL_DIM, "and %s more", view_count(view, n - PARTITIONS_SHOWN));
 }
 
+/* A run can also end without a cancel, which spares the restart of a broker. */
+static void put_stop_advice(struct view *view, const struct run_form *form)
+{
+	for (size_t i = 0; form->cancel_run[0] && i < form->cancel->n_findings; i++)
+		if (str_same(form->cancel->findings[i].kind, "cleaning-off")) {
+			view_line(view, CELL_NORMAL,
+				"To avoid a broker's restart, press Esc, then x to stop the run "
+				"after its moves.");
+			return;
+		}
+}
+
 static void describe(struct view *view)
 {
 	const struct run_form *form = view->world->run_form;
@@ -163,6 +175,7 @@ static void describe(struct view *view)
 	if (n > 0 && n_refused > 0)
 		view_line(view, CELL_WRONG, "%s can't be cancelled, and will keep moving.",
 			view_counted(view, n_refused, "other partition"));
+	put_stop_advice(view, form);
 	if (form->shows_command)
 		batch_command_of_cancel(view, form->cancel_run, form->cancels_all, form->cancel->n);
 	run_put_findings(&view->page, form->cancel);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The phases and the rates of moves between log dirs. Cases LD-*. */
+#include "core/run/run_check.h"
 #include "tests/unit/view/moves_world.h"
 
 static void a_dir_move_survives_an_offline_target(void **state)
@@ -14,6 +15,18 @@ static void a_dir_move_survives_an_offline_target(void **state)
 	assert_int_equal(
 		report("dir /data/d1\ndir /data/d2\nholds orders 0 size=9\ndisks 1\n")->phase,
 		MOVE_DONE);
+}
+
+static void the_cancel_of_a_run_between_log_dirs_offers_to_stop_it(void **state)
+{
+	load("fixture-a.zktree");
+	play("LD-01-active.logdirs.json", 1, 1);
+	form.cancel = run_check_cancel(NULL, &(struct run_facts){ .cl = fixture_cluster(fx) });
+	assert_shows(&cancel_page, "until broker 1 restarts");
+	assert_lacks(&cancel_page, "To avoid");
+	str_printf(form.cancel_run, sizeof(form.cancel_run), "balance");
+	assert_shows(&cancel_page, "To avoid a broker's restart, press Esc, then x");
+	form.cancel_run[0] = '\0';
 }
 
 static void a_stalled_dir_move_has_no_end(void **state)
@@ -132,6 +145,7 @@ static void a_log_dir_rate_counts_moves_between_two_reports(void **state)
 
 static const struct CMUnitTest tests[] = {
 	TEST(a_dir_move_survives_an_offline_target),
+	TEST(the_cancel_of_a_run_between_log_dirs_offers_to_stop_it),
 	TEST(a_stalled_dir_move_has_no_end),
 	TEST(a_failed_dir_move_is_stuck_within_the_advised_sample),
 	TEST(a_dir_move_that_pauses_for_its_throttle_is_not_stuck),
