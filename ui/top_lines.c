@@ -8,12 +8,26 @@
 #include "core/health/report.h"
 #include "ui/console/console.h"
 #include "ui/console/status.h"
+#include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/layout.h"
 
 enum { USUAL_WIDTH = 80 };
 
-enum piece_id { VERDICT, CLUSTER, BROKERS, TRAFFIC, GROUPS, NOTE, CONNECTION, MODE, CLOCK, PIECES };
+enum piece_id {
+	VERDICT,
+	CLUSTER,
+	SERVER,
+	BROKERS,
+	TRAFFIC,
+	GROUPS,
+	RUN,
+	NOTE,
+	CONNECTION,
+	MODE,
+	CLOCK,
+	PIECES
+};
 
 struct top_piece {
 	char full[STATUS_TEXT_MAX];  /* "": not shown */
@@ -72,6 +86,9 @@ static void describe_cluster(const struct console *co, struct top_piece pieces[P
 
 	status_name(cl, &co->opt->policy, pieces[CLUSTER].full, pieces[CLUSTER].brief);
 	pieces[CLUSTER].style = tint_style(co->opt->tint);
+	if (!co->opt->policy.profile && !session_replay(co->ss).is_replay)
+		status_server(session_address(co->ss), pieces[SERVER].full);
+	pieces[SERVER].style = STYLE_DIM;
 	pieces[BROKERS].style = STYLE_DIM;
 	if (cluster_is_stale(cl))
 		return;
@@ -111,13 +128,27 @@ static void describe_time(const struct console *co, struct top_piece pieces[PIEC
 
 static void describe_mode(const struct console *co, struct top_piece *piece)
 {
-	const struct cluster *cl = session_cluster(co->ss);
-	const char *mode = status_mode(cl, &co->opt->policy);
+	bool has_journal = co->world.op.unwritable.code == ERR_NONE;
 
-	if (status_operates(cl, &co->opt->policy))
-		set_piece(piece, STYLE_OPERATE, arena_printf(co->ar, " %s ", mode));
+	if (has_journal && status_operates(session_cluster(co->ss), &co->opt->policy))
+		set_piece(piece, STYLE_OPERATE, " OPERATE ");
 	else
-		set_piece(piece, STYLE_DIM, mode);
+		set_piece(piece, STYLE_DIM, "READ-ONLY");
+}
+
+static void describe_run(struct console *co, struct top_piece *piece)
+{
+	const struct run_entry *entry = run_entry_open_at(co->runs->list, 0);
+
+	if (!entry)
+		return;
+	struct cell state = runs_state_or_percent(co, entry);
+	const char *more = run_entry_open_at(co->runs->list, 1) ? " and more" : "";
+
+	set_piece(piece, canvas_style_of(state.style),
+		arena_printf(
+			co->ar, "run %s %s%s", run_entry_name(entry, co->ar), state.text, more));
+	str_printf(piece->brief, sizeof(piece->brief), "run %s", state.text);
 }
 
 static const char *text_of(const struct top_piece *piece, bool is_brief)
@@ -129,13 +160,15 @@ static const char *text_of(const struct top_piece *piece, bool is_brief)
 static struct layout_piece steps_of(enum piece_id id)
 {
 	const struct layout_piece steps[PIECES] = {
-		[NOTE] = { .brief_at = 1 },
-		[TRAFFIC] = { .drop_at = 2 },
-		[GROUPS] = { .brief_at = 3, .drop_at = 4 },
-		[BROKERS] = { .brief_at = 5, .drop_at = 8 },
-		[CLUSTER] = { .brief_at = 6 },
-		[CLOCK] = { .drop_at = 7 },
-		[VERDICT] = { .drop_at = 9 },
+		[SERVER] = { .drop_at = 1 },
+		[NOTE] = { .brief_at = 2 },
+		[RUN] = { .brief_at = 3, .drop_at = 6 },
+		[TRAFFIC] = { .drop_at = 4 },
+		[GROUPS] = { .brief_at = 5, .drop_at = 7 },
+		[BROKERS] = { .brief_at = 8, .drop_at = 11 },
+		[CLUSTER] = { .brief_at = 9 },
+		[CLOCK] = { .drop_at = 10 },
+		[VERDICT] = { .drop_at = 12 },
 	};
 
 	return steps[id];
@@ -175,6 +208,7 @@ void top_lines_paint(struct console *co, const struct layout *lo)
 
 	describe_verdict(co, &pieces[VERDICT]);
 	describe_cluster(co, pieces);
+	describe_run(co, &pieces[RUN]);
 	describe_time(co, pieces);
 	describe_mode(co, &pieces[MODE]);
 	if (lo->width < USUAL_WIDTH && note->full[0]) {

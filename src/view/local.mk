@@ -140,6 +140,8 @@ libview_a_SOURCES = \
 	src/view/overview/cause_titles.c \
 	src/view/overview/chart.c \
 	src/view/overview/chart.h \
+	src/view/overview/event_lines.c \
+	src/view/overview/event_lines.h \
 	src/view/overview/event_rows.c \
 	src/view/overview/event_rows.h \
 	src/view/overview/group_pane.c \

@@ -22,7 +22,7 @@ fi
 printf '%s\n' "lonely 3 @$victim" 'orders 4 @1,2' | must sandbox make
 
 console_start 160x50 KAFOPS_VIEW=overview KAFOPS_NO_PANES= "${cluster[@]}"
-must wait_text -E 'Topics +2 +7 partitions'
+must wait_text -E '7 in 2 topics'
 must wait_text -E '^ HEALTHY'
 must sandbox kill-broker "$victim"
 ok 'the first pane shows the incident' wait_text -E "^. Broker $victim .*is down"
@@ -36,10 +36,9 @@ must sandbox start-broker "$victim"
 ok 'after the recovery, the headline remembers' \
     wait_text -E "^. 3 partitions were offline (from|for) .*; broker $victim was down"
 ok '... and the cluster is healthy' wait_text -E '^ HEALTHY'
-ok 'a line says when, and for how long' screen_has -E "Offline +0 +was 3 from $clock to $clock \("
 ok 'an event names the cause' screen_has -E "$clock +Broker $victim was down for [0-9ms]+: 3 partitions offline"
 ok '... and another the return' screen_has -E "$clock +Broker $victim came up"
-ok 'the sparkline shows the peak' screen_has -E '^ +max 3 +▇'
+ok 'the sparkline shows the peak' screen_has -E '^. Offline +0 .*▇.* max 3'
 show_screen
 
 keys 9 /

@@ -48,9 +48,14 @@ static bool find_topic(const struct console *co, struct command_subject *subject
 	return subject->topic != NULL;
 }
 
+/* The overview's line, or a row of its pane of brokers. */
 static bool is_on_not_preferred(const struct console *co, struct command_subject *subject)
 {
-	return str_same(cursor_key(co), "not-preferred");
+	const char *key = cursor_key(co);
+
+	if (key != NULL && str_starts(key, "broker:"))
+		subject->name = key + strlen("broker:");
+	return subject->name != NULL || str_same(key, "not-preferred");
 }
 
 static bool is_controller_problem(const struct console *co, struct command_subject *subject)
@@ -87,7 +92,7 @@ const struct subject_source on_topic = { find_topic, .without = NO_TOPIC };
 const struct subject_source on_partitions = { find_topic, NO_TOPIC, .takes_partitions = true,
 	.ends_range = true };
 const struct subject_source on_not_preferred = { is_on_not_preferred,
-	"This works on the line Not preferred.", .ends_range = true };
+	"This works on a broker, and on the line Not preferred.", .ends_range = true };
 const struct subject_source on_controller_problem = { is_controller_problem,
 	.without = "A new controller doesn't solve this problem." };
 const struct subject_source on_stalled_deletion = { is_stalled_deletion,

@@ -12,6 +12,7 @@
 #include "core/groups/groups.h"
 #include "core/pattern/policy.h"
 #include "core/rates/rates.h"
+#include "core/settings/servers.h"
 #include "view/text/broker_facts.h"
 #include "view/overview/overview_facts.h"
 #include "view/polled/polled_text.h"
@@ -34,6 +35,20 @@ void status_name(const struct cluster *cl, const struct policy *po, char out[STA
 		str_printf(brief, STATUS_WORD_MAX, "%s", out);
 }
 
+void status_server(const char *address, char out[STATUS_TEXT_MAX])
+{
+	struct zkserver first;
+
+	if (strstr(address, "://"))
+		address = strstr(address, "://") + strlen("://");
+	int length = (int)strcspn(address, ",/");
+
+	if (zkserver_parse(address, (size_t)length, &first) && !host_is_loopback(first.host))
+		str_printf(out, STATUS_TEXT_MAX, "%s", first.host);
+	else /* only the port tells two tunnels apart */
+		str_printf(out, STATUS_TEXT_MAX, "%.*s", length, address);
+}
+
 static bool status_is_expected(const struct cluster *cl, const struct policy *po)
 {
 	if (!po->expected_cluster_id)
@@ -44,11 +59,6 @@ static bool status_is_expected(const struct cluster *cl, const struct policy *po
 bool status_operates(const struct cluster *cl, const struct policy *po)
 {
 	return po->operate && status_is_expected(cl, po);
-}
-
-const char *status_mode(const struct cluster *cl, const struct policy *po)
-{
-	return status_operates(cl, po) ? "OPERATE" : "READ-ONLY";
 }
 
 enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX])

@@ -16,9 +16,10 @@ enum { STATUS_TEXT_MAX = SESSION_TEXT_MAX, STATUS_WORD_MAX = SESSION_WORD_MAX };
 
 /* The profile, or else "9lkx3A": the first six characters of cluster_id_distinct(), "?" while unknown, "-" when there is none. And a short form of it. */
 void status_name(const struct cluster *cl, const struct policy *po, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
-/* "OPERATE" where the cluster may be changed: it is allowed, and the cluster has the id that the profile expects. Else "READ-ONLY". */
+/* The host of the first server in a list of brokers or a ZooKeeper connect string. */
+void status_server(const char *address, char out[STATUS_TEXT_MAX]);
+/* The cluster may be changed: it is allowed, and the cluster has the id that the profile expects. */
 bool status_operates(const struct cluster *cl, const struct policy *po);
-const char *status_mode(const struct cluster *cl, const struct policy *po);
 /* The cluster is not the one that the profile is for, or that can't be known. Goes before zktext_banner. */
 bool status_other_cluster(const struct cluster *cl, const struct policy *po, char out[STATUS_TEXT_MAX]);
 /* "3/3 brokers", "?/? brokers", "3/3 up, 1 unreachable". */

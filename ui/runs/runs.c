@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Says when a run has ended, or can be resumed. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/run/alarm.h"
@@ -10,13 +11,14 @@
 #include "view/runs/run_report.h"
 
 enum { OPENING_MS = 10000 }; /* after this time, the console has started, even without a cluster */
+enum { PARTITIONS_PER_MS = 4 }; /* a run of 20,000 gets a new percentage every 5 s */
 
 void runs_init(struct console *co)
 {
 	struct run_ui *ru = mem_zalloc(sizeof(*ru));
 
 	ru->list = runner_list(co->world.runner);
-	ru->may_open = !co->opt->view;
+	ru->may_open = !co->opt->view && co->opt->policy.operate;
 	ru->form.lifetime = runs_lifetime_text(co);
 	ru->offered = map_new();
 	ru->opened_at = session_now(co->ss);
@@ -121,6 +123,26 @@ bool runs_open_driven(struct console *co, const char *id)
 	else
 		console_open(co, &progress_page, best->id);
 	return true;
+}
+
+struct cell runs_state_or_percent(struct console *co, const struct run_entry *entry)
+{
+	struct cell state = run_entry_state(entry);
+	struct run_ui *ru = co->runs;
+	wall_ms now = session_now(co->ss);
+	dur_ms age = llabs(now.ms - ru->percent.at.ms);
+
+	if (state.style != CELL_BUSY || entry->run->mode != RUN_ACTIVE)
+		return state;
+	if (age >= (dur_ms)entry->run->n_parts / PARTITIONS_PER_MS ||
+		!str_same(ru->percent.id, entry->id)) {
+		struct progress pr = progress_of(co->world.moves, NULL, entry, now);
+
+		str_printf(ru->percent.id, sizeof(ru->percent.id), "%s", entry->id);
+		ru->percent.value = run_percent(entry->run, &pr);
+		ru->percent.at = now;
+	}
+	return cell_of(CELL_BUSY, arena_printf(co->ar, "%d%%", ru->percent.value));
 }
 
 /* ---- news ---- */
@@ -324,7 +346,10 @@ static void announce(struct console *co)
 	}
 }
 
-/* A console opens on a run that was left running. A later run changes no view. */
+/*
+ * A console with --operate opens on a run that was left running. A later run changes no view.
+ * A read-only console may be a wall, where no key would lead back to the overview.
+ */
 static void open_detached(struct console *co)
 {
 	struct run_ui *ru = co->runs;

@@ -20,6 +20,13 @@ struct run_ui {
 	bool may_open;         /* a detached run replaces the first view */
 	bool interrupts;       /* the console quits, and ends the processes that it has started */
 
+	/* For line 1. It costs a pass over the run, so a large run keeps it for a while. */
+	struct {
+		char id[VIEW_ARG_MAX];
+		int value;
+		wall_ms at;
+	} percent;
+
 	/* The last message about a run. It ends when the run changes. */
 	struct {
 		char text[CONSOLE_MESSAGE_MAX], id[VIEW_ARG_MAX];
@@ -48,6 +55,8 @@ void runs_init(struct console *co);
 void runs_fini(struct console *co);
 /* Call with each turn, also without a frame. */
 void runs_follow(struct console *co);
+/* "42%" while the open run is running, else its state. */
+struct cell runs_state_or_percent(struct console *co, const struct run_entry *entry);
 /* Call before each update of the screens. */
 void runs_follow_cancel(struct console *co);
 

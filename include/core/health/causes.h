@@ -51,6 +51,7 @@ struct topic_harms {
 		enum health_cause_kind kind;
 		int32_t broker;
 		uint32_t n_partitions[HARMS];
+		uint32_t fewest_in_sync[HARMS]; /* of those partitions; 0 if they are offline */
 		struct backlog backlog;
 	} * v;
 	size_t n;
@@ -67,8 +68,8 @@ struct hurt {
 	size_t n_partitions, n_topics;
 	struct hurt_topic {
 		const char *name;
-		uint32_t n_partitions;
-	} worst[HURT_NAMED]; /* most partitions first */
+		uint32_t n_partitions, fewest_in_sync;
+	} worst[HURT_NAMED]; /* nearest to an outage first, then by partitions */
 };
 
 /* Borrows from the health input. */

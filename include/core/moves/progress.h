@@ -25,6 +25,7 @@ struct progress {
 	struct bottleneck bottleneck; /* of what is left */
 	bool has_all_sizes;
 	bool has_all_times; /* if not, only sum.eta.earliest holds */
+	bool is_partial;    /* the moves are of another account's run, whose plan is unknown */
 	bool has_work;      /* a partition is moving or waiting, perhaps an empty one */
 };
 

@@ -22,6 +22,8 @@ struct run_form {
 };
 
 extern const struct view_type start_page, cancel_page;
+/* Next to the page of a run. The overview defines it, because it has the overview's rows. */
+extern const struct view_type run_health_pane;
 /* The argument is a run's id. */
 extern const struct view_type progress_page, report_page;
 

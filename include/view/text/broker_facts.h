@@ -45,4 +45,9 @@ const char *brokers_address_trouble(const struct cluster *cl);
  * "or earlier" is written out, and the time is there at all, only if the text then fits into `columns`. */
 bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, int columns);
 
+/* The broker leads no partition, although an election would make it a leader. */
+bool broker_awaits_election(const struct cluster *cl, const struct broker *br);
+/* Appends "broker 3 leads no partition" for such brokers. False: there is none. */
+bool brokers_put_without_leaders(struct strbuf *out, const struct cluster *cl);
+
 #endif

@@ -38,8 +38,15 @@ static struct topic_harm *blame(struct topic_harms *harms, const struct partitio
 	}
 	if (kind == CAUSE_DIR_OFFLINE && broker == pt->leader)
 		harm = HARM_UNUSABLE;
-	harms->v[i].n_partitions[pt->flags & PT_OFFLINE ? HARM_OFFLINE : harm]++;
-	return &harms->v[i];
+	if (pt->flags & PT_OFFLINE)
+		harm = HARM_OFFLINE;
+	struct topic_harm *found = &harms->v[i];
+	uint32_t n_in_sync = harm == HARM_OFFLINE ? 0 : pt->n_isr;
+
+	if (found->n_partitions[harm] == 0 || n_in_sync < found->fewest_in_sync[harm])
+		found->fewest_in_sync[harm] = n_in_sync;
+	found->n_partitions[harm]++;
+	return found;
 }
 
 /* Only a replica that can become the leader ends the outage. */
@@ -197,17 +204,28 @@ static struct health_cause *add(
 	return cause;
 }
 
-static void hurt_add(struct hurt *hurt, const char *topic, uint32_t n)
+static bool is_worse(const struct hurt_topic *topic, const struct hurt_topic *other)
+{
+	if (!other->name)
+		return true;
+	if (topic->fewest_in_sync != other->fewest_in_sync)
+		return topic->fewest_in_sync < other->fewest_in_sync;
+	return topic->n_partitions > other->n_partitions;
+}
+
+static void hurt_add(struct hurt *hurt, struct hurt_topic topic)
 {
 	size_t at = HURT_NAMED;
 
-	hurt->n_partitions += n;
-	hurt->n_topics += n > 0;
-	for (; at > 0 && hurt->worst[at - 1].n_partitions < n; at--)
+	if (topic.n_partitions == 0)
+		return;
+	hurt->n_partitions += topic.n_partitions;
+	hurt->n_topics++;
+	for (; at > 0 && is_worse(&topic, &hurt->worst[at - 1]); at--)
 		if (at < HURT_NAMED)
 			hurt->worst[at] = hurt->worst[at - 1];
 	if (at < HURT_NAMED)
-		hurt->worst[at] = (struct hurt_topic){ topic, n };
+		hurt->worst[at] = topic;
 }
 
 void health_causes_add(
@@ -217,7 +235,10 @@ void health_causes_add(
 		struct health_cause *cause = add(sum, harms->v[i].kind, harms->v[i].broker, 0);
 
 		for (enum harm harm = 0; harm < HARMS; harm++)
-			hurt_add(&cause->hurt[harm], topic, harms->v[i].n_partitions[harm]);
+			hurt_add(&cause->hurt[harm],
+				(struct hurt_topic){ .name = topic,
+					.n_partitions = harms->v[i].n_partitions[harm],
+					.fewest_in_sync = harms->v[i].fewest_in_sync[harm] });
 		backlog_add(&cause->backlog, harms->v[i].backlog);
 	}
 }

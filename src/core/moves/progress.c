@@ -35,6 +35,7 @@ struct copy_lane {
 	bool has_small; /* such copies use the throttle, but not the rate on the broker */
 	const struct copy_lane *target; /* of a leader's latest copy; NULL: none */
 	bool has_several_targets;
+	bool has_other_move; /* of no known run */
 };
 
 struct tally {
@@ -399,10 +400,13 @@ static void add_other_move(struct tally *ta, const struct move *mv)
 {
 	int kind = move_is_between_dirs(mv) ? COPY_BETWEEN_DIRS : COPY_BETWEEN_BROKERS;
 
-	for (size_t i = 0; i < mv->n_copies; i++)
+	for (size_t i = 0; i < mv->n_copies; i++) {
+		struct copy_lane *lane = lane_of(ta, mv->copies[i].broker, kind);
+
+		lane->has_other_move = true;
 		if (!mv->copies[i].is_complete)
-			add_copy(lane_of(ta, mv->copies[i].broker, kind), &mv->copies[i],
-				copy_left(&mv->copies[i]), 0);
+			add_copy(lane, &mv->copies[i], copy_left(&mv->copies[i]), 0);
+	}
 	ta->pr.sum.done = disk_bytes_plus(ta->pr.sum.done, mv->progress.done);
 	ta->pr.sum.total = disk_bytes_plus(ta->pr.sum.total, mv->progress.total);
 	ta->pr.has_all_sizes &= mv->percent >= 0;
@@ -515,6 +519,20 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 	ta->has_unreachable |= broker_has_stopped_answering(ta->cl, broker);
 }
 
+/* A run marks the rates that it sets. */
+static bool has_foreign_rate(const struct cluster *cl, const struct broker *br, int kind)
+{
+	enum throttle_setting setting =
+		kind == COPY_BETWEEN_DIRS ? THROTTLE_DIR_RATE : THROTTLE_FOLLOWER_RATE;
+	const char *text = NULL;
+	int64_t rate = 0;
+
+	if (!broker_own_rate(br, throttle_setting_name(setting), &text) || !text)
+		return false;
+	return str_to_i64(text, 0, INT64_MAX, &rate) && rate_mark_of(rate) == RATE_OF_RUN &&
+		!cluster_run_of(cl, (struct replica_name){ NULL, -1, br->id });
+}
+
 static void add_lanes(struct tally *ta)
 {
 	struct progress *pr = &ta->pr;
@@ -523,6 +541,9 @@ static void add_lanes(struct tally *ta)
 		for (int kind = 0; kind < LANE_KINDS; kind++) {
 			const struct copy_lane *lane = &ta->lanes[at * LANE_KINDS + (size_t)kind];
 
+			if (lane->has_other_move && at < ta->cl->n_brokers)
+				pr->is_partial |=
+					has_foreign_rate(ta->cl, ta->cl->brokers[at], kind);
 			if (lane->left > 0 || lane->n_running > 0)
 				add_lane(ta, *lane,
 					at < ta->cl->n_brokers ? ta->cl->brokers[at]->id
@@ -533,7 +554,7 @@ static void add_lanes(struct tally *ta)
 	if (ta->has_unreachable)
 		pr->sum.rate = -1;
 	/* The time of the other copies would promise an end. */
-	if (ta->is_on_hold || ta->has_unreachable || pr->stuck) {
+	if (ta->is_on_hold || ta->has_unreachable || pr->stuck || pr->is_partial) {
 		pr->sum.eta = (struct eta){ 0 };
 		pr->has_all_times = false;
 	}

@@ -92,6 +92,13 @@ static struct value get_leaders(const struct item *it)
 	return value_so_far(cluster_counts_are_whole(it->cl), VALUE_COUNT, it->br->leaders);
 }
 
+static struct value show_leaders(const struct item *it)
+{
+	if (it->form == FORM_SCREEN && broker_awaits_election(it->cl, it->br))
+		return value_ranked(0, CELL_DEGRADED, "0");
+	return get_leaders(it);
+}
+
 static struct value get_replicas(const struct item *it)
 {
 	return value_so_far(cluster_assignments_are_whole(it->cl), VALUE_COUNT, it->br->replicas);
@@ -237,7 +244,7 @@ static const struct field fields[] = {
 	{ get_state, "STATE", "state", .min = 5, .json = "state" },
 	{ get_controller_sign, "CTRL", "controller", .min = 4, .need = 7 },
 	{ get_since, "SINCE", "since", .min = 11, .need = 8, .json = "since" },
-	{ get_leaders, "LEADERS", "leaders", FIELD_AMOUNT, .min = 7, .fit = 16, .need = 4,
+	{ show_leaders, "LEADERS", "leaders", FIELD_AMOUNT, .min = 7, .fit = 16, .need = 4,
 		.width = count_width, .json = "leaders" },
 	{ get_replicas, "REPLICAS", "replicas", FIELD_AMOUNT, .min = 8, .fit = 16, .need = 1,
 		.width = count_width, .json = "replicas" },
@@ -345,6 +352,16 @@ static void describe_hot(struct view *view)
 	ids_fini(&hot);
 }
 
+static void describe_without_leaders(struct view *view)
+{
+	SCOPED_STRBUF(text);
+
+	if (!brokers_put_without_leaders(&text, view->cl))
+		return;
+	text.s[0] = 'B';
+	view_line(view, CELL_NORMAL, "%s. {Elect-broker on its row} for an election.", text.s);
+}
+
 static void describe_cluster(struct view *view)
 {
 	const struct cluster *cl = view->cl;
@@ -396,6 +413,7 @@ static void describe(struct view *view)
 	describe_cluster(view);
 	quorum_describe(view);
 	describe_hot(view);
+	describe_without_leaders(view);
 	polled_explain(view, POLL_DISKS, "Sizes and log dirs");
 	if (view->n_head > 0 && view_is_large(view))
 		view_line(view, CELL_NORMAL, "%s", "");

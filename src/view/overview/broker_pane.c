@@ -1,26 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * The overview's brokers with their fullest disks. Lines about the controller and the log dirs
- * follow them. For such a line, it->of is its struct overview_line.
- */
+/* The overview's brokers with their fullest disks. */
 #include "core/change/address_map.h"
-#include "line_list.h"
 #include "panes.h"
 #include "recent.h"
 #include "view/list/rate_fields.h"
-#include "view/overview/overview_views.h"
+#include "view/overview/overview_facts.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 
-enum { LEAST_BROKERS = 3, LABEL_COLUMNS = 10, COUNT_COLUMNS = 5, QUIET_MS = 10000 };
+enum { LEAST_BROKERS = 3, QUIET_MS = 10000 };
 /* After the bar: " 100 %!", and ", 10h30m left". */
 enum { PERCENT_COLUMNS = 7, LEFT_COLUMNS = 13, PROBLEM_COLUMNS = 22 };
 /* From this use on, a disk is yellow. In thousandths, like DISK_FULL. */
 enum { DISK_HIGH = 800 };
 
 struct broker_state {
-	struct overview_rows rows; /* below the brokers */
-	size_t n_brokers;
 	int64_t most_bytes; /* not 0: no disk's size is known, so the bars compare the brokers */
 	bool has_filling;
 	wall_ms made;
@@ -96,9 +90,6 @@ static struct cell disk_meter(const struct item *it, int used)
 static struct value get_disk(const struct item *it)
 {
 	const struct broker_state *pane = it->view->state;
-
-	if (!it->br)
-		return value_text("");
 	const struct disks *ds = broker_current_disks(it->cl, it->br);
 	const char *problem = problem_of(it);
 
@@ -126,8 +117,6 @@ static bool has_rates(const struct view *view)
 /* The column of the list of brokers that has the same name. it->arg is this column's index. */
 static struct value get_listed(const struct item *it)
 {
-	if (!it->br)
-		return value_unknown();
 	return pane_borrow(&broker_list, broker_pane.fields[it->arg].name, it);
 }
 
@@ -153,72 +142,32 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
-static void put_lines(struct view *view)
-{
-	struct overview_sums none = { 0 };
-	struct overview_look look = overview_look_of(view, &none);
-	struct overview_line lines[OVERVIEW_LINES_MAX];
-	int columns = view->page.width - PANE_MARGIN - LABEL_COLUMNS - COUNT_COLUMNS - 3;
-
-	look.width = OVERVIEW_WIDE; /* the texts are wrapped */
-	size_t n = overview_lines(&look, LINES_OF_BROKERS, lines);
-	const char *present = lines[0].text;
-
-	recent_describe(view, lines, n);
-	/* The first line counts the brokers, as the table does. */
-	bool is_repeated = view->cl->n_brokers > 0 && lines[0].text == present;
-
-	line_put_gap(view);
-	for (size_t i = is_repeated; i < n; i++)
-		line_put_wrapped(view, lines[i], (size_t)clamped(columns, 2, INT16_MAX));
-}
-
 static size_t count(struct view *view)
 {
 	struct overview_dirs dirs = overview_dirs(view->cl);
 	struct broker_state *pane = view->state;
 
 	pane->made = view->now;
-	pane->n_brokers = view->cl->n_brokers;
 	pane->has_filling = dirs.filling != NULL;
 	pane->most_bytes = 0;
-	for (size_t i = 0; !dirs.fullest && i < pane->n_brokers; i++) {
+	for (size_t i = 0; !dirs.fullest && i < view->cl->n_brokers; i++) {
 		const struct disks *ds = view->cl->brokers[i]->disks;
 
 		if (ds && disks_size(ds) > pane->most_bytes)
 			pane->most_bytes = disks_size(ds);
 	}
-	pane->rows.n = 0;
-	put_lines(view);
-	return pane->n_brokers + pane->rows.n;
-}
-
-/* Between the brokers and the lines. */
-static bool has_gap(const struct view *view)
-{
-	const struct broker_state *pane = view->state;
-
-	return pane->n_brokers > 0 && (int)(pane->n_brokers + pane->rows.n) < view->height;
+	return view->cl->n_brokers;
 }
 
 static bool load(struct item *it)
 {
-	const struct broker_state *pane = it->view->state;
-
-	it->br = NULL;
-	it->of = NULL;
-	if (it->at == pane->n_brokers && !has_gap(it->view))
-		return false;
-	if (it->at >= pane->n_brokers)
-		it->of = &pane->rows.v[it->at - pane->n_brokers];
-	else if (it->at < it->cl->n_brokers)
-		it->br = it->cl->brokers[it->at];
-	return it->br || it->of;
+	it->br = it->at < it->cl->n_brokers ? it->cl->brokers[it->at] : NULL;
+	return it->br != NULL;
 }
 
 static const char *key_of(const struct item *it, int32_t *partition)
 {
-	return it->br ? item_printf(it, "broker:%d", it->br->id) : line_key(it, partition);
+	return item_printf(it, "broker:%d", it->br->id);
 }
 
 static bool all_fit(const struct view *view)
@@ -229,10 +178,7 @@ static bool all_fit(const struct view *view)
 /* If all brokers fit, only those that have failed leave their places. */
 static struct value order(const struct item *it)
 {
-	enum { FAILED = -200, OUT_OF_SYNC, FILLING, RESTARTED, LINE = 1 };
-
-	if (!it->br)
-		return value_of(VALUE_NUMBER, LINE);
+	enum { FAILED = -200, OUT_OF_SYNC, FILLING, RESTARTED };
 	struct since since = broker_since(it->cl, it->br);
 	int used = fullest_disk(it->br->disks);
 	int rank = -used / 10;
@@ -250,31 +196,10 @@ static struct value order(const struct item *it)
 	return value_of(VALUE_NUMBER, rank);
 }
 
-/* The row is the last that fits, and its sentence continues below. */
-static bool is_cut_off(const struct item *it)
-{
-	const struct broker_state *pane = it->view->state;
-	size_t next = it->at + 1 - pane->n_brokers;
-	bool is_last = (int)it->at + 1 == it->view->height;
-
-	return is_last && next < pane->rows.n && pane->rows.v[next].continues;
-}
-
 static void style(const struct item *it, struct row *row)
 {
-	const struct overview_line *line = it->of;
-
-	if (line) {
-		*row = (struct row){ .mark = row->mark, .is_wide = true };
-		cell_printf(row->cells, it->ar, CELL_NORMAL, "%-*s", LABEL_COLUMNS, line->label);
-		cell_printf(
-			row->cells, it->ar, line->count_style, " %*s", COUNT_COLUMNS, line->count);
-		cell_printf(row->cells, it->ar,
-			line->text_style == CELL_WRONG ? CELL_NORMAL : CELL_DIM, "  %s%s",
-			line->text, is_cut_off(it) ? " …" : "");
-	} else if (it->br->under_followers > 0) {
+	if (it->br->under_followers > 0)
 		row->cells[UNDER].style = CELL_DEGRADED;
-	}
 	if (cluster_is_stale(it->cl))
 		row_set_old(row);
 }
@@ -296,7 +221,10 @@ static void describe(struct view *view)
 	pane_note(view, "%s%s%s",
 		view_so_far(view, cl->n_brokers, cluster_brokers_are_known(cl), "broker"),
 		all_fit(view) ? "" : ", worst first", controller);
-	view_empty(view, "no broker matches /%s/", view->qu.text);
+	if (cl->n_brokers > 0)
+		view_empty(view, "no broker matches /%s/", view->qu.text);
+	else
+		view_empty(view, "No broker is known.");
 }
 
 static bool is_outdated(struct view *view, const struct changes *ch)
@@ -308,21 +236,19 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 
 static struct pane_lines lines(const struct view *view)
 {
-	const struct broker_state *pane = view->state;
+	int most = 1 + (int)view->cl->n_brokers;
 
-	return (struct pane_lines){ .least = 1 + LEAST_BROKERS,
-		.most = 1 + (int)(pane->n_brokers + pane->rows.n) };
+	return (struct pane_lines){ .least = clamped(most, 1, 1 + LEAST_BROKERS), .most = most };
 }
 
 const struct view_type broker_pane = {
 	.tab = "overview",
 	.where = IN_OVERVIEW,
 	.state_size = sizeof(struct broker_state),
-	.close = line_close,
 	.rebuild_on = VIEW_ANY_CHANGE & ~VIEW_TICK,
 	.is_outdated = is_outdated,
 	.describe = describe,
-	.enter = line_enter,
+	.enter = view_enter_named,
 	.lines = lines,
 	.fields = fields,
 	.count = count,

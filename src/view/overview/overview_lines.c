@@ -257,6 +257,8 @@ static void line_not_preferred(const struct overview_look *lo, struct overview_l
 
 	if (!set_verdict(lo, li, PT_NOT_PREFERRED, CELL_NORMAL, sb) || lo->cl->n_partitions == 0)
 		return;
+	if (brokers_put_without_leaders(sb, lo->cl))
+		return;
 	strbuf_printf(sb, "%.1f %% of the partitions", 100.0 * n / (double)lo->cl->n_partitions);
 	/* A broker that is down is named as a cause. */
 	if (lo->sums->prefers >= 0 && n > 1 && cluster_broker_alive(lo->cl, lo->sums->prefers) != KNOW_ABSENT)
@@ -499,9 +501,9 @@ struct line_def {
 };
 
 static const struct line_def line_defs[] = {
-	{ "brokers", "Brokers", line_brokers, RANK_REPEATED, LINES_OF_BROKERS },
-	{ "controller", "Controller", line_controller, RANK_BACKGROUND, LINES_OF_BROKERS },
-	{ "topics", "Topics", line_topics, RANK_BACKGROUND, LINES_OF_TOPICS },
+	{ "brokers", "Brokers", line_brokers, RANK_REPEATED, 0 },
+	{ "controller", "Controller", line_controller, RANK_BACKGROUND, 0 },
+	{ "topics", "Topics", line_topics, RANK_BACKGROUND, LINES_OF_PARTITIONS },
 	{ "zookeeper", "ZooKeeper", line_zookeeper, RANK_BACKGROUND, 0 },
 	{ "", "", NULL, RANK_GAP, 0 },
 	{ "offline", "Offline", line_offline, RANK_HARM, LINES_OF_PARTITIONS },
@@ -515,7 +517,7 @@ static const struct line_def line_defs[] = {
 	{ "deletions", "Deletions", line_deletions, RANK_ACTIVE, LINES_OF_WORK },
 	{ "moves", "Moves", line_moves, RANK_ACTIVE, LINES_OF_WORK },
 	{ "throttles", "Throttles", line_throttles, RANK_ACTIVE, 0 },
-	{ "dirs", "Log dirs", line_dirs, RANK_REPEATED, LINES_OF_BROKERS | LINES_THAT_WARN },
+	{ "dirs", "Log dirs", line_dirs, RANK_REPEATED, LINES_THAT_WARN },
 	{ "truths", "Other problems", line_problems, RANK_ACTIVE, 0 },
 };
 _Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");

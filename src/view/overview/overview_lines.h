@@ -52,7 +52,7 @@ struct overview_look {
 size_t overview_fit(const char *text, size_t columns);
 
 /* The panes share the counters. A counter with LINES_THAT_WARN needs a person if it is degraded. */
-enum { LINES_OF_BROKERS = 1, LINES_OF_PARTITIONS = 2, LINES_OF_TOPICS = 4, LINES_THAT_WARN = 8, LINES_OF_WORK = 16, LINES_ALL = 0 };
+enum { LINES_OF_PARTITIONS = 1, LINES_THAT_WARN = 2, LINES_OF_WORK = 4, LINES_ALL = 0 };
 
 /* Without other problems. Texts go to view->kept. */
 struct overview_look overview_look_of(const struct view *view, const struct overview_sums *sums);

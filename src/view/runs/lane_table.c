@@ -20,6 +20,7 @@ struct lane_table {
 	int bar, cells;
 	int steps;       /* of the history, for each cell */
 	int64_t fastest; /* in the history of any lane */
+	bool has_disks;  /* the use of some lane's disk is known */
 };
 
 static int by_bytes_left(const void *a, const void *b)
@@ -58,13 +59,14 @@ static void put_heading(const struct lane_table *table, const struct run_lane *l
 		table->ar, "LAST %d MIN", table->cells * table->steps * HISTORY_STEP_MS / 60000);
 
 	page_wide_row(&table->view->page,
-		arena_printf(table->ar, "%-6s %10s  %-*s %*s %9s %5s", "BROKER",
+		arena_printf(table->ar, "%-6s %10s  %-*s %*s %9s%s", "BROKER",
 			lane->is_between_dirs ? "DIR TO DIR" : "RECEIVES",
 			table->bar + REMARK_COLUMNS,
 			throttle > 0 ? arena_printf(table->ar, "THROTTLE %s",
 					       throttle_rate_text(throttle, table->ar))
 				     : "NO THROTTLE",
-			table->cells, table->cells > 0 ? last : "", "LEFT", "DISK"),
+			table->cells, table->cells > 0 ? last : "", "LEFT",
+			table->has_disks ? "  DISK" : ""),
 		CELL_DIM);
 }
 
@@ -174,8 +176,9 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 		lane->left == 0 && !lane->has_all_sizes
 			? "?"
 			: UNITS_BYTES_SO_FAR(lane->left, lane->has_all_sizes));
-	cell_printf(&row, table->ar, disk_style(table, lane, used), " %5s",
-		used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
+	if (table->has_disks)
+		cell_printf(&row, table->ar, disk_style(table, lane, used), " %5s",
+			used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
 	page_wide_cell(&table->view->page, "", row);
 }
 
@@ -214,6 +217,9 @@ static struct lane_table measure(struct view *view, const struct run *run, struc
 		for (int step = 0; step < HISTORY_STEPS; step++)
 			if (lanes.v[i].history[step] > table.fastest)
 				table.fastest = lanes.v[i].history[step];
+	for (size_t i = 0; i < lanes.n; i++)
+		table.has_disks |=
+			percent_used(&table, cluster_broker_find(view->cl, lanes.v[i].broker)) >= 0;
 	return table;
 }
 

@@ -148,15 +148,6 @@ static bool shows_blocker(const struct run *run, const struct driver_status *sta
 	return !status->is_giving_way && (run->mode != RUN_PAUSED || run->has_open_order);
 }
 
-static const char *driver_remark(const struct run_entry *entry)
-{
-	if (entry->awaits_effect)
-		return " Your request is pending there.";
-	if (run_entry_allows_takeover(entry) || entry->run->mode == RUN_PAUSED)
-		return "";
-	return " The run continues if you quit this console.";
-}
-
 static void put_advice(struct view *view, const struct run_entry *entry, const struct progress *pr)
 {
 	const struct run *run = entry->run;
@@ -194,9 +185,9 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 		is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(view, run);
 	run_put_unmet(pg, run, view->cl);
-	if (entry->held == HELD_BY_OTHER)
-		page_printf(pg, "DRIVER", CELL_NORMAL, "%s.%s",
-			entry->holder ? entry->holder : "unknown", driver_remark(entry));
+	if (entry->held == HELD_BY_OTHER && entry->awaits_effect)
+		page_text(pg, "PENDING", "The run's process hasn't taken your request yet.",
+			CELL_NORMAL);
 }
 
 /* The bar and the figures, with the end and the health in a column at their right. */
@@ -354,6 +345,8 @@ static void put_log(struct view *view, const struct run_entry *entry)
 				run->notes[i].text, plan_severity_style(run->notes[i].severity));
 	page_printf(pg, "", CELL_DIM, "Run %s, by %s on %s.", entry->id,
 		run->user ? run->user : "?", run->host ? run->host : "?");
+	if (entry->held == HELD_BY_OTHER && entry->holder)
+		page_printf(pg, "", CELL_DIM, "Driver: %s.", entry->holder);
 	if (run_entry_is_open(entry))
 		page_text(pg, "", "Press 7 to make another plan.", CELL_DIM);
 }
@@ -402,6 +395,7 @@ const struct view_type progress_page = {
 	.where = IN_PROGRESS,
 	.asks = ASK_DISKS | ASK_REASSIGNING,
 	.is_text = true,
+	.side = &run_health_pane,
 	.describe_on = VIEW_RUNS | VIEW_MOVES | VIEW_WIDTH | CHG_BROKERS | CHG_DISKS,
 	.describe = describe,
 	.label_columns = 10,

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/cluster.h"
+#include "core/cluster/health.h"
 
 enum { ENDPOINT_TEXT_MAX = 320 };
 
@@ -160,4 +161,41 @@ bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, 
 		put_down_since(sb, first, now, columns);
 	ids_fini(&down);
 	return is_any;
+}
+
+static bool could_lead_in(const struct topic *tp, int32_t broker)
+{
+	if (tp->deleting || topic_count(&tp->counts, PT_NOT_PREFERRED) == 0)
+		return false;
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		if ((pt->flags & PT_NOT_PREFERRED) && pt->ids[0] == broker &&
+			ids_has(pt->isr, pt->n_isr, broker))
+			return true;
+	return false;
+}
+
+bool broker_awaits_election(const struct cluster *cl, const struct broker *br)
+{
+	if (!br->up || br->leaders > 0 || br->under_followers >= br->replicas ||
+		!cluster_counts_are_whole(cl))
+		return false;
+	for (size_t i = 0; i < cl->n_topics; i++)
+		if (could_lead_in(cl->topics[i], br->id))
+			return true;
+	return false;
+}
+
+bool brokers_put_without_leaders(struct strbuf *out, const struct cluster *cl)
+{
+	struct ids found = { 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (broker_awaits_election(cl, cl->brokers[i]))
+			ids_push(&found, cl->brokers[i]->id);
+	if (found.n == 0)
+		return false;
+	brokers_put(out, &found);
+	strbuf_put(out, found.n == 1 ? " leads no partition" : " lead no partition");
+	ids_fini(&found);
+	return true;
 }

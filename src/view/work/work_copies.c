@@ -105,6 +105,11 @@ static void add_group(struct works *all, const struct view *view, const struct m
 	work->key = arena_printf(ar, "moves:%d", mv->broker);
 	work->name = group_name(group, ar);
 	work->detail = group_detail(group, ar);
+	if (group->progress.is_partial) {
+		work->total = 0;
+		work->amount = str_counted(ar, group->n, "move");
+		work->detail = "of a run, so more may follow";
+	}
 	if (group->n == 1) {
 		work->opens = &move_page;
 		work->arg = arena_strdup(ar, mv->key);

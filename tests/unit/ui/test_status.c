@@ -120,11 +120,24 @@ static void the_name_is_the_profiles_or_the_beginning_of_the_id(void **state)
 	fixture_free(&fx);
 }
 
+static void the_server_is_the_first_host_and_a_tunnel_keeps_its_port(void **state)
+{
+	static const char *const cases[][2] = { { "kafka01.example:9092,kafka02.example:9092", "kafka01.example" },
+		{ "SSL://kafka01:9093", "kafka01" }, { "zk1:2181/kafka", "zk1" }, { "zk1,zk2/kafka", "zk1" },
+		{ "localhost:19092", "localhost:19092" } };
+	char out[STATUS_TEXT_MAX];
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		status_server(cases[i][0], out);
+		assert_string_equal(out, cases[i][1]);
+	}
+}
+
 static void assert_profile(const struct fixture *fx, const struct policy *po, const char *mode, const char *banner)
 {
 	char out[STATUS_TEXT_MAX] = "";
 
-	assert_string_equal(status_mode(fixture_cluster(fx), po), mode);
+	assert_string_equal(status_operates(fixture_cluster(fx), po) ? "OPERATE" : "READ-ONLY", mode);
 	assert_int_equal(status_other_cluster(fixture_cluster(fx), po, out), banner[0] != '\0');
 	assert_string_equal(out, banner);
 }
@@ -233,6 +246,7 @@ UNIT_MAIN()
 		cmocka_unit_test(brokers_that_answer_no_more_do_so_since_the_last_answer),
 		cmocka_unit_test(brokers_of_another_cluster_are_named),
 		cmocka_unit_test(the_name_is_the_profiles_or_the_beginning_of_the_id),
+		cmocka_unit_test(the_server_is_the_first_host_and_a_tunnel_keeps_its_port),
 		cmocka_unit_test(another_cluster_than_the_profiles_is_told_and_not_operated),
 		cmocka_unit_test(groups_in_trouble_are_counted_only_while_that_is_recent),
 		cmocka_unit_test(log_dirs_show_the_age_of_the_oldest_answer_from_one_minute_on),

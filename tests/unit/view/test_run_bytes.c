@@ -71,7 +71,7 @@ static void a_run_without_sizes_or_data_counts_partitions(void **state)
 	run->parts[1].bytes = -1;
 	set_part(0, PART_DONE);
 	assert_shows(&progress_page, "]  50%   end unknown");
-	assert_shows(&progress_page, "        ?     ?");
+	assert_shows(&progress_page, "        ? Run ");
 	for (int i = 0; i < 2; i++) {
 		run->parts[i].original.replicas = run->parts[i].target.replicas;
 		run->parts[i].bytes = 0;

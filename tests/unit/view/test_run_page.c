@@ -29,7 +29,8 @@ static void a_run_says_what_it_needs(void **state)
 	assert_shows(&progress_page, "resume to resume");
 	entry.held = HELD_BY_OTHER;
 	entry.holder = "process 7 on ops2";
-	assert_shows(&progress_page, "DRIVER process 7 on ops2");
+	assert_shows(&progress_page, "Driver: process 7 on ops2.");
+	assert_lacks(&progress_page, "DRIVER");
 }
 
 static void only_a_lost_broker_or_move_is_a_reason_to_close_a_run(void **state)
@@ -242,6 +243,29 @@ static void empty_partitions_do_not_hide_a_copy(void **state)
 	assert_shows(&progress_page, "MOVING NOW orders 1");
 }
 
+static void a_run_has_no_column_for_disks_of_unknown_size(void **state)
+{
+	start_run();
+	sizes(1000, 1);
+	assert_shows(&progress_page, "LEFT");
+	assert_lacks(&progress_page, "DISK");
+}
+
+static void the_moves_of_another_accounts_run_get_no_time_for_the_whole(void **state)
+{
+	start_run();
+	run_free(&run);
+	throttle_target(10 * MB);
+	for (int i = 1; i < 5; i++)
+		sizes(1000, 10 * i);
+	assert_shows(&work_list, " left");
+	throttle_target(10 * MB - 3);
+	sizes(1000, 50);
+	assert_lacks(&work_list, " left");
+	assert_lacks(&work_list, " of 954 MiB");
+	assert_shows(&work_list, "930 KiB/s");
+}
+
 static const struct CMUnitTest tests[] = {
 	TEST(a_stuck_run_says_so_first_and_names_the_remedy),
 	TEST(a_run_says_what_it_needs),
@@ -261,6 +285,8 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_cancel_does_not_count_partitions_that_have_moved),
 	TEST(a_cancelled_run_says_that_the_replicas_are_back),
 	TEST(empty_partitions_do_not_hide_a_copy),
+	TEST(a_run_has_no_column_for_disks_of_unknown_size),
+	TEST(the_moves_of_another_accounts_run_get_no_time_for_the_whole),
 };
 
 UNIT_MAIN()

@@ -43,7 +43,7 @@ static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **stat
 	run->settings.plan.throttle = 24 << 20;
 	assert_shows(&progress_page, "[########--] of 12 MiB/s");
 	run->settings.plan.throttle = 12 << 20;
-	assert_shows(&progress_page, "▆▆   1.0 GiB     ?");
+	assert_shows(&progress_page, "▆▆   1.0 GiB MOVING");
 	run->mode = RUN_PAUSED;
 	assert_shows(&progress_page, "] paused");
 }

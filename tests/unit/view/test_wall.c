@@ -242,7 +242,7 @@ static void an_outage_between_gaps_gets_no_exact_times(void **state)
 	assert_shows(sc, "was 12 until ≤");
 	open_pane(sc, &partition_pane);
 	show(sc, 49, 4, 30);
-	assert_shows(sc, "##.......___");
+	assert_shows(sc, "##....___");
 }
 
 static void a_broker_that_flaps_is_counted(void **state)
@@ -301,19 +301,6 @@ static void a_restart_in_a_gap_is_a_second_outage(void **state)
 	assert_shows(sc, "broker 7 was down 2 times until ");
 }
 
-static void a_sentence_that_the_pane_cuts_off_is_marked(void **state)
-{
-	struct screen *sc = *state;
-
-	add_event(sc, 0, TIMELINE_BROKER_DOWN, 7);
-	add_event(sc, 1, TIMELINE_BROKER_UP, 7);
-	open_pane(sc, &broker_pane);
-	show(sc, 55, BROKERS + 2, 10);
-	assert_shows(sc, "…\n");
-	show(sc, 55, BROKERS + 3, 10);
-	assert_null(strstr(sc->text.s, "…"));
-}
-
 static void an_earlier_start_does_not_hide_that_a_broker_was_down(void **state)
 {
 	struct screen *sc = *state;
@@ -354,6 +341,220 @@ static void an_old_event_lists_its_partitions_until_it_is_dropped(void **state)
 	assert_false(event_row_list.load(&it));
 }
 
+static void the_pane_of_brokers_has_only_its_table(void **state)
+{
+	struct screen *sc = *state;
+
+	add_event(sc, 0, TIMELINE_BROKER_DOWN, 7);
+	add_event(sc, 1, TIMELINE_BROKER_UP, 7);
+	open_pane(sc, &broker_pane);
+	assert_int_equal(show(sc, 60, 2 * BROKERS, 10)->n_rows, BROKERS);
+}
+
+static void each_counter_is_one_row_with_its_chart(void **state)
+{
+	struct screen *sc = *state;
+
+	set_offline(sc, 0, 0);
+	set_offline(sc, 10, 12);
+	set_offline(sc, 12, 0);
+	open_pane(sc, &partition_pane);
+	for (int height = 3; height < 30; height++) {
+		const struct table *tb = show(sc, 60, height, 20);
+		const char *row = strstr(sc->text.s, "Offline");
+
+		assert_int_equal(tb->find(tb, "offline"), 0);
+		assert_int_equal(tb->find(tb, "under"), 2);
+		assert_non_null(memmem(row, strcspn(row, "\n"), "_###", 4));
+		assert_shows(sc, " max 12\n");
+		assert_null(strstr(sc->text.s, "was "));
+	}
+}
+
+/* It has one partition for each ISR, on the brokers 1, 2 and 3. */
+static void put_topic(struct strbuf *tree, const char *name, const char *const *isrs)
+{
+	strbuf_printf(tree, "/brokers/topics/%s\t{\"version\":1,\"partitions\":{", name);
+	for (int i = 0; isrs[i]; i++)
+		strbuf_printf(tree, "%s\"%d\":[1,2,3]", i ? "," : "", i);
+	strbuf_put(tree, "}}\n");
+	for (int i = 0; isrs[i]; i++)
+		strbuf_printf(tree,
+			"/brokers/topics/%s/partitions/%d/state\t{\"controller_epoch\":1,"
+			"\"leader\":1,\"version\":1,\"leader_epoch\":0,\"isr\":[%s]}\n",
+			name, i, isrs[i]);
+}
+
+static void the_topic_on_its_last_copy_is_named_first(void **state)
+{
+	struct screen *sc = *state;
+
+	put_topic(&sc->text, "large", (const char *const[]){ "1,2", "1,2", "1,2", NULL });
+	put_topic(&sc->text, "single", (const char *const[]){ "1", NULL });
+	put_topic(&sc->text, "well", (const char *const[]){ "1,2,3", NULL });
+	fixture_load_text(sc->fx, sc->text.s);
+	show(sc, 80, 18, 0);
+	assert_shows(sc, "4 under-replicated: single, large");
+	open_pane(sc, &partition_pane);
+	const struct table *tb = show(sc, 60, 20, 0);
+
+	assert_true(tb->find(tb, "topic:single") < tb->find(tb, "topic:large"));
+	assert_shows(sc, "under, 1 in sync");
+	assert_null(strstr(sc->text.s, "well"));
+}
+
+static void a_healthy_topic_without_data_is_not_listed(void **state)
+{
+	struct screen *sc = *state;
+
+	put_topic(&sc->text, "blank", (const char *const[]){ "1,2,3", NULL });
+	put_topic(&sc->text, "orders", (const char *const[]){ "1,2,3", NULL });
+	fixture_load_text(sc->fx, sc->text.s);
+	fixture_said(sc->fx, "link 1 up\nlink 2 up\nlink 3 up");
+	for (int id = 1; id <= 3; id++) {
+		strbuf_clear(&sc->text);
+		strbuf_printf(&sc->text,
+			"dir /d\nholds blank 0 size=0\nholds orders 0 size=9\ndisks %d", id);
+		fixture_said(sc->fx, sc->text.s);
+	}
+	open_pane(sc, &partition_pane);
+	show(sc, 60, 20, 0);
+	assert_shows(sc, "orders");
+	assert_null(strstr(sc->text.s, "blank"));
+}
+
+/* ---- runs in the pane of events ---- */
+
+#define RATE "follower.replication.throttled.rate"
+
+static void add(struct screen *sc, int at, struct timeline_event ev)
+{
+	ev.at = minute(at);
+	ev.partition = -1;
+	timeline_close(&sc->tl, timeline_open(&sc->tl, &ev));
+}
+
+static void add_rate(struct screen *sc, int at, int32_t broker, const char *rate)
+{
+	add(sc, at,
+		(struct timeline_event){ .kind = TIMELINE_CONFIG_CHANGED,
+			.broker = broker,
+			.name = RATE,
+			.after = rate });
+}
+
+static void add_foreign_run(struct screen *sc, int from)
+{
+	struct timeline_event move = { .broker = BROKER_NONE, .topic = "a", .n_partitions = 2 };
+
+	for (int at = from; at < from + 5; at++) {
+		add_rate(sc, at, 2, "999997");
+		move.kind = TIMELINE_MOVE_STARTED;
+		add(sc, at, move);
+		move.kind = TIMELINE_MOVE_ENDED;
+		add(sc, at, move);
+		add_event(sc, at, TIMELINE_LEADER_CHANGED, BROKER_NONE);
+	}
+}
+
+static void another_accounts_run_is_one_line(void **state)
+{
+	struct screen *sc = *state;
+
+	add_foreign_run(sc, 0);
+	add_event(sc, 5, TIMELINE_BROKER_DOWN, 7);
+	add_foreign_run(sc, 6);
+	add_rate(sc, 11, 2, NULL);
+	open_pane(sc, &event_pane);
+	assert_int_equal(show(sc, 120, 9, 20)->n_rows, 2);
+	assert_shows(sc, "Moves of a since ");
+	assert_shows(sc, ": 20 ended, 11 throttle changes");
+	assert_shows(sc, "Broker 7 went down");
+	assert_int_equal(event_pane.lines(sc->view).most, 2);
+	add_foreign_run(sc, 100);
+	sc->fx->world->versions.timeline++;
+	assert_int_equal(show(sc, 120, 9, 110)->n_rows, 3);
+}
+
+static void a_filter_and_status_have_each_event_of_a_run(void **state)
+{
+	struct screen *sc = *state;
+	struct query qu = fixture_query("throttled", -1, false);
+
+	add_foreign_run(sc, 0);
+	open_pane(sc, &event_pane);
+	view_update(sc->view, NULL, &qu, minute(9));
+	assert_int_equal(view_table(sc->view)->n_rows, 5);
+	view_free(&sc->view);
+	sc->view = view_new(&overview_page, sc->fx->world, OVERVIEW_AS_TEXT);
+	show(sc, 200, 5, 9);
+	assert_shows(sc, RATE);
+}
+
+static void a_throttle_that_stays_after_the_moves_has_its_own_line(void **state)
+{
+	struct screen *sc = *state;
+
+	add_foreign_run(sc, 0);
+	fixture_children(sc->fx, "/config/brokers", (const char *const[]){ "2", NULL });
+	fixture_znode(sc->fx, "/config/brokers/2",
+		"{\"version\":1,\"config\":{\"" RATE "\":\"999997\"}}");
+	open_pane(sc, &event_pane);
+	assert_int_equal(show(sc, 120, 9, 4)->n_rows, 1);
+	assert_int_equal(show(sc, 120, 9, 6)->n_rows, 2);
+	assert_shows(sc, "broker 2 " RATE ": set to 999997");
+}
+
+static void a_throttle_that_holds_a_replica_back_has_its_own_line_at_once(void **state)
+{
+	struct screen *sc = *state;
+
+	put_topic(&sc->text, "held", (const char *const[]){ "1,3", NULL });
+	strbuf_put(&sc->text,
+		"/config/brokers/2\t{\"version\":1,\"config\":{\"" RATE "\":\"999997\"}}\n"
+		"/config/topics/held\t{\"version\":1,\"config\":"
+		"{\"follower.replication.throttled.replicas\":\"0:2\"}}\n");
+	fixture_load_text(sc->fx, sc->text.s);
+	add_foreign_run(sc, 0);
+	open_pane(sc, &event_pane);
+	assert_int_equal(show(sc, 120, 9, 4)->n_rows, 2);
+	assert_shows(sc, "broker 2 " RATE);
+}
+
+static void throttles_without_moves_are_not_folded(void **state)
+{
+	struct screen *sc = *state;
+
+	for (int id = 1; id <= 4; id++)
+		add_rate(sc, id, id, "1000000");
+	open_pane(sc, &event_pane);
+	assert_int_equal(show(sc, 120, 9, 4)->n_rows, 4);
+}
+
+static void a_known_run_has_its_start_its_last_alarm_and_its_end(void **state)
+{
+	struct timeline_event ev = { .kind = TIMELINE_MOVE_STARTED, .broker = BROKER_NONE };
+	struct screen *sc = *state;
+
+	ev.run = "drain-1";
+	add(sc, 0, ev);
+	for (int at = 1; at < 5; at++) {
+		ev.kind = TIMELINE_KAFOPS_CHANGE;
+		ev.after = "The throttle is now 5 MiB/s.";
+		add(sc, at, ev);
+		ev.kind = TIMELINE_RUN_ATTENTION;
+		ev.after = "is paused";
+		add(sc, at, ev);
+		ev.after = NULL;
+		add(sc, at, ev);
+	}
+	ev.kind = TIMELINE_MOVE_ENDED;
+	add(sc, 5, ev);
+	open_pane(sc, &event_pane);
+	assert_int_equal(show(sc, 120, 9, 6)->n_rows, 3);
+	assert_shows(sc, "Run drain-1 is paused");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -383,11 +584,25 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
 		cmocka_unit_test_setup_teardown(a_restart_in_a_gap_is_a_second_outage, begin, end),
 		cmocka_unit_test_setup_teardown(
-			a_sentence_that_the_pane_cuts_off_is_marked, begin, end),
-		cmocka_unit_test_setup_teardown(
 			an_earlier_start_does_not_hide_that_a_broker_was_down, begin, end),
 		cmocka_unit_test_setup_teardown(
 			an_old_event_lists_its_partitions_until_it_is_dropped, begin, end),
+		cmocka_unit_test_setup_teardown(the_pane_of_brokers_has_only_its_table, begin, end),
+		cmocka_unit_test_setup_teardown(each_counter_is_one_row_with_its_chart, begin, end),
+		cmocka_unit_test_setup_teardown(
+			the_topic_on_its_last_copy_is_named_first, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_healthy_topic_without_data_is_not_listed, begin, end),
+		cmocka_unit_test_setup_teardown(another_accounts_run_is_one_line, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_filter_and_status_have_each_event_of_a_run, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_throttle_that_stays_after_the_moves_has_its_own_line, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_throttle_that_holds_a_replica_back_has_its_own_line_at_once, begin, end),
+		cmocka_unit_test_setup_teardown(throttles_without_moves_are_not_folded, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_known_run_has_its_start_its_last_alarm_and_its_end, begin, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,6 +2,8 @@
 /* Makes the preferred replica, the first of a partition's list, its leader. */
 #include "core/change/check.h"
 
+#include <string.h>
+
 #include "core/change/election_defaults.h"
 #include "core/change/move_commands.h"
 #include "core/cluster/health.h"
@@ -82,9 +84,23 @@ const struct command_item *command_add_election(
 	return command_append(cm, cl, &it);
 }
 
-static void select_topic(
-	struct command *cm, const struct cluster *cl, const struct topic *tp, bool wants_all)
+/* A subject's name is the id of a broker. BROKER_NONE: the subject is a topic or the cluster. */
+static int32_t broker_of(const struct command_subject *subject)
 {
+	return subject->name != NULL ? str_number(subject->name, strlen(subject->name))
+				     : BROKER_NONE;
+}
+
+static bool awaits_election(const struct partition *pt, int32_t broker)
+{
+	return (pt->flags & PT_NOT_PREFERRED) && (broker == BROKER_NONE || pt->ids[0] == broker);
+}
+
+static void select_topic(struct command *cm, const struct cluster *cl, const struct topic *tp,
+	const struct command_subject *subject)
+{
+	int32_t broker = broker_of(subject);
+
 	if (tp->node.know != KNOW_PRESENT)
 		command_leave_out(command_add(cm, tp->name, PARTITION_NONE, BROKER_NONE, NULL),
 			ITEM_EXCLUDED, "unread", "The topic's partitions are unknown.");
@@ -92,7 +108,7 @@ static void select_topic(
 		const struct partition *pt = &tp->parts[i];
 		struct command_item *it;
 
-		if (!wants_all && !(pt->flags & PT_NOT_PREFERRED))
+		if (subject->topic == NULL && !awaits_election(pt, broker))
 			continue;
 		it = command_add(cm, tp->name, pt->id, BROKER_NONE, NULL);
 		it->name = arena_printf(cm->text, "%s:%d", tp->name, pt->id);
@@ -105,9 +121,23 @@ static void select_partitions(
 	struct command *cm, const struct command_facts *fa, const struct command_subject *subject)
 {
 	if (subject->topic != NULL)
-		select_topic(cm, fa->cl, subject->topic, true);
+		select_topic(cm, fa->cl, subject->topic, subject);
 	for (size_t i = 0; subject->topic == NULL && i < fa->cl->n_topics; i++)
-		select_topic(cm, fa->cl, fa->cl->topics[i], false);
+		select_topic(cm, fa->cl, fa->cl->topics[i], subject);
+}
+
+static bool lacks_leaders(const struct cluster *cl, int32_t broker)
+{
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		if (topic_count(&tp->counts, PT_NOT_PREFERRED) == 0)
+			continue;
+		for (size_t i = 0; i < tp->n_parts; i++)
+			if (awaits_election(&tp->parts[i], broker))
+				return true;
+	}
+	return false;
 }
 
 static const char *unavailable(const struct cluster *cl, const struct command_subject *subject)
@@ -115,9 +145,13 @@ static const char *unavailable(const struct cluster *cl, const struct command_su
 	const struct topic_counts *counts = subject->topic ? &subject->topic->counts : &cl->totals;
 
 	/* Old data can't tell. The check says why it is old. */
-	if (cluster_is_stale(cl) || topic_count(counts, PT_NOT_PREFERRED) > 0)
+	if (cluster_is_stale(cl))
 		return NULL;
-	return "All leaders are the preferred ones.";
+	if (topic_count(counts, PT_NOT_PREFERRED) == 0)
+		return "All leaders are the preferred ones.";
+	if (subject->name != NULL && !lacks_leaders(cl, broker_of(subject)))
+		return "This broker leads all partitions that prefer it.";
+	return NULL;
 }
 
 /* NULL: the partition no longer exists, or it prefers another broker than when it was selected. */
