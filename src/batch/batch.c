@@ -541,8 +541,9 @@ static bool read_again(struct answer *an, struct readings *rs)
 {
 	const struct asking earlier = an->asking;
 	struct err err = { 0 };
+	mono_ms from = behaviour_of(an->job.cl)->is_polled ? cluster_as_of(an->job.cl) : rs->last_begun;
 
-	while (batch_wait(&an->job, (mono_ms){ rs->last_begun.ms + TRANSIENT_MS }, -1))
+	while (batch_wait(&an->job, (mono_ms){ from.ms + TRANSIENT_MS }, -1))
 		continue;
 	if (an->job.loop.signal)
 		return false;

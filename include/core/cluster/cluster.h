@@ -306,6 +306,7 @@ struct cluster {
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
+	mono_ms short_topic_at;      /* a new topic had a replica out of sync, which a later list may explain */
 	struct fact eligible_fact; char *eligible_why; /* of the last request; absent: the broker is too old */
 	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
 	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */

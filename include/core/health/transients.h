@@ -8,12 +8,13 @@
 
 #include "core/cluster/cluster.h"
 
-enum { TRANSIENT_MS = 700 }; /* from the start of one reading to the next */
+enum { TRANSIENT_MS = 700 }; /* from the Metadata of one reading to the next reading */
 
 /* Of the last reading. {0} is empty. */
 struct transients {
 	struct map *partitions;
 	uint64_t progress; /* see controller_progress */
+	size_t n_unlisted_moves;
 	bool lacks_controller;
 	const char *suspected; /* the name of a problem, or NULL */
 };

@@ -120,6 +120,8 @@ bool whatif_parse_nodes(const char *text, struct ids *nodes);
 /* Replaces `wi`, which is zero at first. Advances question->since while Metadata can be wrong. */
 void whatif_update(struct whatif *wi, struct stop_question *question);
 void whatif_fini(struct whatif *wi);
+/* The verdict waits for Metadata from this time on; {0}: it waits for none. */
+mono_ms whatif_awaits_metadata_from(const struct whatif *wi, const struct stop_question *question);
 /* Declare it at once, because the verdict waits for the next round. It lasts as long as `wi`. */
 struct need whatif_offsets_need(struct whatif *wi, const struct cluster *cl);
 /* Whether the stop of some single broker harms the topic, even while all replicas are in sync. */

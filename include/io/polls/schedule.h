@@ -67,8 +67,6 @@ void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now);
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
 /* For event.quiet_since, after schedule_applied. */
 mono_ms schedule_quiet_since(const struct schedule *sched);
-/* True: the offset is late, as behind a slow request, and the model must check for a standstill. */
-bool schedule_report_late_offset(struct schedule *sched, mono_ms now);
 /* Without ZooKeeper. True: discard this Metadata, and don't call schedule_answered. */
 bool schedule_drop_if_old(
 	struct schedule *sched, int32_t id, const struct metadata *md, size_t bytes, mono_ms now);
@@ -87,7 +85,7 @@ void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted);
  */
 bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now);
 /* Call it before schedule_answered. A move may have ended since the first Metadata. */
-void schedule_listed_moves(struct schedule *sched, size_t n_moves);
+void schedule_listed_moves(struct schedule *sched, size_t n_moves, mono_ms now);
 /* The controller that Metadata names, or BROKER_NONE. */
 void schedule_controller(struct schedule *sched, int32_t id);
 /* kafops has changed what this poll reports at this broker. */

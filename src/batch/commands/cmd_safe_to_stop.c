@@ -158,6 +158,7 @@ static void ask_again(struct batch_job *job)
 	whatif_update(&stop->wi, &stop->question);
 	if ((stop->wi.doubt == STOP_UNLISTED || misses_topic(job)) && !stop->unlisted_at.ms)
 		stop->unlisted_at = job->mono;
+	mono_ms awaited = whatif_awaits_metadata_from(&stop->wi, &stop->question);
 	bool advises_restart = stop->wi.verdict == STOP_NEVER && job->opt->output != OUTPUT_JSON;
 	const char **topics =
 		whatif_topics(job->cl, advises_restart ? NULL : &stop->question.nodes, &n);
@@ -168,7 +169,7 @@ static void ask_again(struct batch_job *job)
 				(whatif_needs_recent(&stop->wi) ? NEED_RECENT : 0),
 			.asks = whatif_list.asks,
 			.sizes_from = stop->unlisted_at,
-			.metadata_from = stop->unlisted_at,
+			.metadata_from = mono_latest(stop->unlisted_at, awaited),
 			.topics = topics,
 			.n_topics = n });
 	session_declare(job->world.ss, job, &needs);

@@ -59,16 +59,21 @@ static bool misses_live_replica(const struct cluster *cl, const struct partition
 }
 
 /* A moving partition usually has more replicas than others of its topic. */
-static bool has_unlisted_move(const struct cluster *cl, const struct topic *tp)
+static size_t count_unlisted_moves(const struct cluster *cl)
 {
-	if (topic_count(&tp->counts, PT_UNDER) == 0)
-		return false;
-	int usual = shortest_list(tp);
+	size_t n = 0;
 
-	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
-		if (pt->n_replicas - pt->n_adding > usual && misses_live_replica(cl, pt))
-			return true;
-	return false;
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		if (topic_count(&tp->counts, PT_UNDER) == 0)
+			continue;
+		int usual = shortest_list(tp);
+
+		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+			n += pt->n_replicas - pt->n_adding > usual && misses_live_replica(cl, pt);
+	}
+	return n;
 }
 
 /* A command may not read again after a timeout, and never does after a broker's failure. */
@@ -79,10 +84,7 @@ static bool may_show_ended_moves(const struct cluster *cl)
 
 	if (!is_unfinished && !(is_first && cluster_has_failed_broker(cl)))
 		return false;
-	for (size_t i = 0; i < cl->n_topics; i++)
-		if (has_unlisted_move(cl, cl->topics[i]))
-			return true;
-	return false;
+	return count_unlisted_moves(cl) > 0;
 }
 
 bool moves_may_count_as_under(const struct cluster *cl)
@@ -93,6 +95,8 @@ bool moves_may_count_as_under(const struct cluster *cl)
 		has_lagging_follower |= cl->brokers[i]->up && cl->brokers[i]->under_followers > 0;
 	if (!has_lagging_follower || !behaviour_of(cl)->is_polled)
 		return false;
+	if (cl->reassigning_asked.ms < cl->short_topic_at.ms)
+		return true;
 	if (cluster_shows_moves(cl))
 		return may_show_ended_moves(cl);
 	if (cl->reassigning_asked.ms) /* the model holds new replicas back */
@@ -165,6 +169,7 @@ bool transients_need_reading(
 		return false;
 	struct transients found = { .partitions = map_new(),
 		.progress = controller_progress(cl),
+		.n_unlisted_moves = count_unlisted_moves(cl),
 		.lacks_controller = may_be_electing(cl),
 		.suspected = suspected_problem(cl, mono, now) };
 	bool is_certain = found.lacks_controller && last->lacks_controller;
@@ -174,10 +179,12 @@ bool transients_need_reading(
 
 	for (size_t i = 0; knows_faults && !is_certain && i < cl->n_topics; i++)
 		is_certain = !add_topic(&found, last, cl, cl->topics[i], now);
+	bool has_new_move = last->partitions && found.n_unlisted_moves > last->n_unlisted_moves;
+
 	transients_fini(last);
 	*last = found;
 	if (is_certain)
-		return false;
+		return has_new_move;
 	return found.lacks_controller || found.suspected || map_count(found.partitions) > 0;
 }
 

@@ -81,7 +81,7 @@ bool model_grace_awaits_moves(const struct model *md, const struct partition *pt
 {
 	const struct cluster *cl = &md->cl;
 
-	if (cl->mode == MODE_ZOOKEEPER || !cluster_shows_moves(cl))
+	if (cl->mode == MODE_ZOOKEEPER || !cl->reassigning_asked.ms)
 		return false;
 	return cl->reassigning_asked.ms < pt->state.seen.ms;
 }

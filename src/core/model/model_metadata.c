@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/behaviour.h"
 #include "core/cluster/error_codes.h"
+#include "core/cluster/health.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/servers.h"
 #include "model_priv.h"
@@ -189,12 +190,14 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 	model_tally(te->md, tp, pt, -1);
 	if (fills) {
 		/* A new topic can appear with a move that isn't listed yet. */
-		bool may_move = is_alone && pt->state.know == KNOW_UNKNOWN && cluster_shows_moves(&te->md->cl);
+		bool may_move = is_alone && pt->state.know == KNOW_UNKNOWN && te->md->cl.reassigning_asked.ms;
 
 		changed = fill_state(te, tp, pt, mp);
 		model_grace_state(te->md, tp, pt);
 		if (may_move)
 			model_grace_assignment(te->md, tp, pt);
+		if (may_move && health_misses_any(pt))
+			te->md->cl.short_topic_at = te->ev->seen;
 	}
 	changed |= take_word(te, pt, mp, differs);
 	if (changed || had_grace)

@@ -14,7 +14,6 @@ struct forwarded {
 	struct kconn *conn; /* NULL: none */
 	int32_t broker;     /* of the last connection, as the schedule names it */
 	int n_retries;      /* of the open calls */
-	size_t n_failures;  /* each one moves on to the next broker */
 	bool is_reused;     /* the connection has had an earlier answer */
 	struct call_queue due, sent;
 
@@ -30,6 +29,7 @@ struct forwarded *forwarded_new(struct kclient *kc)
 	struct forwarded *fw = mem_zalloc(sizeof(*fw));
 
 	fw->kc = kc;
+	fw->broker = BROKER_NONE;
 	return fw;
 }
 
@@ -73,7 +73,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	call_report(fw->kc, &call, &result);
 }
 
-/* The last answer of the fastest broker, rounded down to whole seconds. */
+/* The time of the last answer of the fastest broker. */
 static dur_ms link_delay(const struct kclient *kc)
 {
 	dur_ms least = -1;
@@ -81,17 +81,18 @@ static dur_ms link_delay(const struct kclient *kc)
 	for (size_t i = 0; i < kc->n_links; i++)
 		if (kc->links[i]->state == LINK_UP)
 			least = dur_sooner(least, kc->links[i]->latency);
-	return dur_longer(least, 0) / 1000 * 1000;
+	return dur_longer(least, 0);
 }
 
 static dur_ms deadline(const struct forwarded *fw)
 {
 	enum { ROUND_TRIPS = 4 }; /* of a login, or of the requests that go first */
+	dur_ms whole_seconds = link_delay(fw->kc) / 1000 * 1000;
+	dur_ms patience = kclient_patience(fw->kc);
 
 	if (!fw->kc->is_kraft)
-		return kclient_patience(fw->kc);
-	return dur_sooner(
-		FORWARDED_DEADLINE_MS + ROUND_TRIPS * link_delay(fw->kc), kclient_patience(fw->kc));
+		return patience;
+	return dur_sooner(FORWARDED_DEADLINE_MS + ROUND_TRIPS * whole_seconds, patience);
 }
 
 /* The schedule wakes the thread when a quota's delay ends. */
@@ -156,113 +157,94 @@ static bool answers_polls(const struct klink *link)
 	return link && link->state == LINK_UP && !link->is_silent;
 }
 
-/* The brokers take turns. After a failure, the first bootstrap server may be the only link. */
-static const struct klink *choose_link(const struct forwarded *fw)
+/* 0: the broker can't forward. After a failure, the first bootstrap server may be the only link. */
+static int64_t preference(const struct forwarded *fw, const struct klink *link)
+{
+	enum { UNTRIED = 1, LAST_USED, OTHER };
+
+	if (link->id == fw->broker)
+		return answers_polls(link) ? LAST_USED : 0;
+	if (answers_polls(link))
+		return OTHER + MAX(link->applied, 0);
+	return fw->n_retries > 0 && !link->err.code ? UNTRIED : 0;
+}
+
+/* Prefers another broker to the last one, and the one that has applied most. May be NULL. */
+static struct klink *choose_link(const struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;
-	const struct klink *same = NULL, *untried = NULL;
+	struct klink *best = NULL;
 
 	if (!kc->is_kraft)
 		return klink_find(kc, fw->broker);
-	for (size_t i = 0; i < kc->n_links; i++) {
-		const struct klink *link = kc->links[(fw->n_failures + i) % kc->n_links];
-		bool has_just_failed = fw->n_failures > 0 && link->id == fw->broker;
-
-		if (answers_polls(link) && !has_just_failed)
-			return link;
-		if (answers_polls(link))
-			same = link;
-		else if (!untried && fw->n_retries > 0 && !has_just_failed && !link->err.code)
-			untried = link;
-	}
-	return same ? same : untried;
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (preference(fw, kc->links[i]) > (best ? preference(fw, best) : 0))
+			best = kc->links[i];
+	return best;
 }
 
-/* A broker that hasn't answered by then may have lost the controllers. {0}: none is waiting. */
+/* By then, working controllers have answered, and have written a tick. {0}: no request waits. */
 static mono_ms late_at(const struct forwarded *fw)
 {
-	const struct klink *used = klink_find(fw->kc, fw->broker);
-
-	if (!used || !fw->kc->is_kraft || fw->sent.n == 0)
+	if (!fw->kc->is_kraft || fw->sent.n == 0)
 		return (mono_ms){ 0 };
-	dur_ms wait = STANDSTILL_CHECK_MS + 2 * used->latency;
-	dur_ms before_deadline = FORWARDED_DEADLINE_MS - QUORUM_TICK_MS;
-
-	return (mono_ms){ fw->sent.v[0].sent.ms + dur_sooner(wait, before_deadline) };
+	return (mono_ms){ fw->sent.v[0].sent.ms + TICK_MOST_MS + 2 * link_delay(fw->kc) };
 }
 
-/* Rules F2 to F4 of core/cluster/rules.md. */
-static bool is_better(const struct forwarded *fw, const struct klink *link)
+/* The brokers have had the time to report their offsets since then. */
+static mono_ms compares_at(const struct forwarded *fw)
 {
-	const struct klink *used = klink_find(fw->kc, fw->broker);
-
-	if (link->id < 0 || !answers_polls(link))
-		return false;
-	if (fw->sent.n == 0 && fw->is_reused)
-		return !answers_polls(used);
-	if (!used)
-		return false;
-	if (used->id < 0 && used->latency >= LINK_FAST_MS && link->latency >= 0 &&
-		link->latency < LINK_FAST_MS)
-		return true;
-	bool is_late = late_at(fw).ms && fw->kc->now.ms >= late_at(fw).ms;
-	bool is_same = link->port == used->port && str_same(link->host, used->host);
-
-	if (!is_late || is_same)
-		return false;
-	int64_t own = MAX(kconn_applied_offset(fw->conn), used->applied);
-
-	return own >= 0 && link->applied > own;
+	return (mono_ms){ late_at(fw).ms + SLOW_ANSWER_MS + link_delay(fw->kc) };
 }
 
-/* Of several better brokers, takes the one that had applied most. */
-static void move_to_better_link(struct forwarded *fw)
+/* Rules F2 and F3 of core/cluster/rules.md. */
+static void leave_lagging_broker(struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;
-	const struct klink *best = NULL;
 
-	if (!fw->conn || !kc->is_kraft || fw->due.n + fw->sent.n == 0)
+	if (!late_at(fw).ms || kc->now.ms < late_at(fw).ms)
 		return;
-	for (size_t i = 0; i < kc->n_links; i++) {
-		const struct klink *link = kc->links[i];
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (kc->links[i]->applied_asked.ms < late_at(fw).ms)
+			kasks_ping(kc->links[i]);
+	const struct klink *used = klink_find(kc, fw->broker), *other = choose_link(fw);
+	int64_t own = MAX(kconn_applied_offset(fw->conn), used ? used->applied : -1);
 
-		if (is_better(fw, link) && (!best || link->applied > best->applied))
-			best = link;
-	}
-	if (!best)
+	if (kc->now.ms < compares_at(fw).ms || !other || own < 0 || other->applied <= own)
 		return;
 	disconnect(fw);
-	connect_broker(fw, best);
+	connect_broker(fw, other);
 }
 
-/* The broker doesn't answer its own polls either. */
-static bool is_broker_stalled(const struct forwarded *fw)
+/* Rule F4. A bootstrap server has no link that could show whether it works. */
+static bool blames_controllers(const struct forwarded *fw)
 {
-	const struct klink *link = klink_find(fw->kc, fw->broker);
+	const struct klink *used = klink_find(fw->kc, fw->broker), *other = choose_link(fw);
+	mono_ms late = late_at(fw);
 
-	if (!link || link->is_silent || link->state == LINK_FAILED)
-		return true;
-	return kasks_unanswered_for(link) > mono_since(fw->kc->now, fw->sent.v[0].sent) / 2;
+	if (!used || !other || !late.ms || fw->kc->now.ms < compares_at(fw).ms)
+		return false;
+	bool has_answered = used->state == LINK_NONE || used->last_answer.ms >= late.ms;
+
+	return has_answered && other->applied_asked.ms >= late.ms;
 }
 
 /* A connection that fails, or a broker that hangs, proves nothing about the controllers. */
 static void lose_connection(struct forwarded *fw, const struct err *err)
 {
 	enum { RETRIES_MAX = 3 };
-	bool was_waiting = fw->sent.n > 0 && err->code == ERR_TIMEOUT;
-	bool blames_controllers = was_waiting && !is_broker_stalled(fw);
+	bool has_blame = err->code == ERR_TIMEOUT && blames_controllers(fw);
 	char why[ERR_TEXT_MAX];
 
 	klinks_take_failure(fw->kc, fw->conn, err);
 	disconnect(fw);
-	fw->n_failures++;
 	const struct klink *next = choose_link(fw);
 	bool has_other = answers_polls(next) && next->id != fw->broker;
 	bool may_retry = err->code == ERR_NET || (err->code == ERR_TIMEOUT && has_other);
 
 	str_printf(why, sizeof(why), "no answer from the controllers within %s",
 		UNITS_LIMIT(deadline(fw)));
-	if (blames_controllers)
+	if (has_blame)
 		fail(fw, DOUBT_CONTROLLER, why);
 	else if (!fw->kc->is_kraft || !may_retry || fw->n_retries++ >= RETRIES_MAX)
 		fail(fw, DOUBT_NOT_SENT, err->text);
@@ -361,7 +343,7 @@ void forwarded_turn(struct forwarded *fw)
 {
 	struct err err = { 0 };
 
-	move_to_better_link(fw);
+	leave_lagging_broker(fw);
 	if (!fw->conn && fw->due.n > 0)
 		connect_broker(fw, choose_link(fw));
 	if (!fw->conn)
@@ -385,6 +367,8 @@ void forwarded_watch(const struct forwarded *fw)
 
 	if (fw->due.n > 0 && (!fw->conn || may_send(fw)))
 		kclient_wake_at(kc, kc->now);
+	if (kc->is_kraft && next.ms && next.ms <= kc->now.ms)
+		next = compares_at(fw);
 	if (next.ms > kc->now.ms)
 		kclient_wake_at(kc, next);
 	if (awaits_probe(fw))

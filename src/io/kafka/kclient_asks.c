@@ -12,6 +12,7 @@
 #include "sender.h"
 
 enum { SILENT_TIMES_LAST = 3 };
+static const char controller_moves[] = "the controller is moving to another broker";
 
 /* A refusal explains most, then a wrong protocol, and an unreachable address least. */
 static int help_of(enum err_code code)
@@ -221,8 +222,7 @@ static void on_no_event(struct kask *as, const struct err *err)
 
 	if (err->code == ERR_NOT_FOUND) {
 		if (!schedule_not_controller(kc->polls, as->kind, ln->id, kc->now))
-			doubt_controller(
-				kc, as->kind, ln->id, "the controller is moving to another broker");
+			doubt_controller(kc, as->kind, ln->id, controller_moves);
 		return;
 	}
 	named = *err;
@@ -268,7 +268,7 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata, as->asked);
 	if (as->kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
-		schedule_listed_moves(kc->polls, ev->u.reassigning.n);
+		schedule_listed_moves(kc->polls, ev->u.reassigning.n, kc->now);
 	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused && !ev->doubt, kc->now);
 	if (is_compared)
 		confirm_metadata(ln, &ev->u.metadata->md);
@@ -293,13 +293,6 @@ static const struct kask *oldest_out(const struct klink *ln)
 		if (ln->asks[k].is_out && (!oldest || ln->asks[k].asked.ms < oldest->asked.ms))
 			oldest = &ln->asks[k];
 	return oldest;
-}
-
-dur_ms kasks_unanswered_for(const struct klink *ln)
-{
-	const struct kask *as = ln->state == LINK_UP ? oldest_out(ln) : NULL;
-
-	return as ? mono_since(ln->kc->now, mono_latest(as->asked, kconn_heard(ln->conn))) : 0;
 }
 
 bool kasks_is_held_by_controller(const struct klink *ln)
@@ -389,6 +382,20 @@ mono_ms kasks_silent_at(const struct klink *ln)
 	return (mono_ms){ from.ms + silence_limit(ln, as) };
 }
 
+/* The answer to an earlier request is arriving from another broker, and may fill kafops's link. */
+static bool is_behind_answer(const struct klink *ln)
+{
+	for (size_t i = 0; ln->calls.n > 0 && i < ln->kc->n_links; i++) {
+		const struct klink *other = ln->kc->links[i];
+
+		if (other != ln && other->state == LINK_UP && !other->is_silent &&
+			other->calls.n > 0 && kconn_is_hearing(other->conn) &&
+			other->calls.v[0].sent.ms <= ln->calls.v[0].sent.ms)
+			return true;
+	}
+	return false;
+}
+
 void kasks_note_silence(struct klink *ln)
 {
 	mono_ms at = kasks_silent_at(ln), now = ln->kc->now;
@@ -396,8 +403,8 @@ void kasks_note_silence(struct klink *ln)
 
 	if (!at.ms || now.ms < at.ms)
 		return;
-	/* kafops itself was stopped or asleep, so the broker gets the same time again. */
-	if (has_overslept(mono_since(now, at))) {
+	/* kafops couldn't listen, so the broker gets the same time again. */
+	if (has_overslept(mono_since(now, at)) || is_behind_answer(ln)) {
 		ln->listened = now;
 		return;
 	}
@@ -454,55 +461,41 @@ void kasks_bypass(struct klink *ln)
 		remote_send(ln, call);
 }
 
-/* True: the broker was silent, or its speed has changed, so the model needs a report. */
-static bool note_latency(const struct kask *as)
+void kasks_end_silence(struct klink *ln)
+{
+	if (!ln->is_silent)
+		return;
+	log_put(LOG_INFO, "kclient", "%s: answers again", kconn_name(ln->conn));
+	ln->is_silent = false;
+	ln->listened = ln->kc->now;
+	err_init(&ln->err);
+	schedule_silent(ln->kc->polls, ln->id, false, ln->kc->now);
+	klink_tell(ln);
+}
+
+/* Of a poll or a ping on the broker's own connection. False: the broker hasn't answered. */
+static bool note_answer(struct kask *as, const struct call_result *result)
 {
 	struct klink *ln = as->ln;
-	bool was_silent = ln->is_silent;
+	struct kclient *kc = ln->kc;
 	dur_ms before = ln->latency;
 
-	ln->is_silent = false;
-	if (was_silent) {
-		log_put(LOG_INFO, "kclient", "%s: answers again", kconn_name(ln->conn));
-		err_init(&ln->err);
-		schedule_silent(ln->kc->polls, ln->id, false, ln->kc->now);
-	}
-	ln->kc->was_answered = true;
-	ln->latency = mono_since(ln->kc->now, as->asked);
-	return was_silent || before < 0 ||
-		(before < LINK_FAST_MS) != (ln->latency < LINK_FAST_MS) ||
+	as->is_out = false;
+	if (as->kind == POLL_APPLIED)
+		ln->applied_asked = as->asked;
+	if (as->kind == POLL_APPLIED && result->ev && result->ev->know == KNOW_PRESENT)
+		ln->applied = result->ev->u.number;
+	if (result->end != CALL_ANSWERED && result->end != CALL_UNUSABLE)
+		return false;
+	kc->was_answered = true;
+	ln->latency = as->took = mono_since(kc->now, as->asked);
+	bool has_other_speed = (before < LINK_FAST_MS) != (ln->latency < LINK_FAST_MS) ||
 		(before < LINK_SLOW_MS) != (ln->latency < LINK_SLOW_MS);
-}
+	bool is_due = as != &ln->ping && mono_since(kc->now, ln->told_at) >= kc->times.tell;
 
-static void note_answer(struct kask *as)
-{
-	struct kclient *kc = as->ln->kc;
-
-	as->took = kc->took[as->kind] = mono_since(kc->now, as->asked);
-	if (!kc->first_report.ms && is_about_broker(as->kind))
-		kc->first_report = kc->now;
-	if (note_latency(as) || mono_since(kc->now, as->ln->told_at) >= kc->times.tell)
-		klink_tell(as->ln);
-}
-
-static void note_offset(struct klink *ln, const struct event *ev)
-{
-	if (ev && ev->kind == EV_APPLIED && ev->know == KNOW_PRESENT)
-		ln->applied = ev->u.number;
-}
-
-static void on_answer(struct kask *as, struct call_result *result)
-{
-	struct event *ev = result->ev;
-
-	note_offset(as->ln, ev);
-	note_answer(as);
-	if (as->ln->kc->opt.is_alone && !schedule_is_open(as->ln->kc->polls, as->kind, as->ln->id))
-		event_free(&ev); /* another broker has taken over, and may have a newer answer */
-	else if (ev)
-		on_event(as, ev, result->bytes);
-	else
-		on_no_event(as, &result->err);
+	if (before < 0 || has_other_speed || is_due)
+		klink_tell(ln);
+	return true;
 }
 
 /* The broker lacks the API, or its answer could be another broker's. Reported once a connection. */
@@ -530,26 +523,41 @@ static void on_unsupported(
 	kclient_emit(kc, ev);
 }
 
+/* kclient_links handles a lost connection. */
+static void take_result(struct kask *as, struct call_result *result)
+{
+	if (result->ev)
+		on_event(as, result->ev, result->bytes);
+	else if (result->end == CALL_UNUSABLE)
+		on_no_event(as, &result->err);
+	else if (result->end == CALL_UNSUPPORTED)
+		on_unsupported(as->ln, as->kind, &result->err, call_why(result));
+}
+
 static void take_link_result(
 	struct kclient *kc, const struct read_call *call, struct call_result *result)
 {
 	struct kask *as = call->ctx;
 
-	as->is_out = false;
-	switch (result->end) {
-	case CALL_ANSWERED:
-	case CALL_UNUSABLE:
-		on_answer(as, result);
-		break;
-	case CALL_UNSUPPORTED:
-		on_unsupported(as->ln, as->kind, &result->err, call_why(result));
-		break;
-	case CALL_FAILED:
+	/* The poll was repeated after a silence, and the answer to that request follows. */
+	if (result->ev && call->sent.ms < as->asked.ms) {
+		event_free(&result->ev);
+		return;
+	}
+	bool has_answered = note_answer(as, result);
+
+	if (has_answered)
+		kc->took[as->kind] = as->took;
+	if (has_answered && !kc->first_report.ms && is_about_broker(as->kind))
+		kc->first_report = kc->now;
+	if (has_answered && kc->opt.is_alone &&
+		!schedule_is_open(kc->polls, as->kind, as->ln->id)) {
+		event_free(&result->ev); /* another broker has taken over, and may be newer */
+	} else if (result->end == CALL_FAILED) {
 		log_put(LOG_WARN, "kclient", "%s", result->err.text);
 		schedule_useless(kc->polls, as->kind, as->ln->id, kc->now);
-		break;
-	default: /* kclient_links handles a lost connection */
-		break;
+	} else {
+		take_result(as, result);
 	}
 }
 
@@ -585,9 +593,7 @@ static void take_guarded_result(
 		schedule_useless(kc->polls, kind, result->broker, kc->now);
 		warn(kc, 1u << kind, result);
 	} else if (!schedule_not_controller(kc->polls, kind, result->broker, kc->now)) {
-		err_init(&result->err);
-		err_set(&result->err, ERR_NOT_FOUND, "the controller is moving to another broker");
-		warn(kc, 1u << kind, result);
+		report_failure(kc, kind, result->broker, result->doubt, controller_moves);
 	}
 }
 
@@ -600,12 +606,8 @@ static void take_queued_result(
 
 	if (!ln || !schedule_is_open(kc->polls, kind, ln->id)) {
 		event_free(&result->ev);
-	} else if (result->ev) {
-		on_event(&ln->asks[kind], result->ev, result->bytes);
-	} else if (result->end == CALL_UNUSABLE) {
-		on_no_event(&ln->asks[kind], &result->err);
-	} else if (result->end == CALL_UNSUPPORTED) {
-		on_unsupported(ln, kind, &result->err, call_why(result));
+	} else if (result->end != CALL_FAILED) {
+		take_result(&ln->asks[kind], result);
 	} else {
 		schedule_answered(kc->polls, kind, ln->id, 0, false, kc->now);
 		doubt_controller(kc, kind, ln->id, result->err.text);
@@ -633,7 +635,7 @@ static void take_forwarded_result(
 	bool is_refused = ev->know == KNOW_UNREADABLE && ev->doubt == DOUBT_NONE;
 
 	if (kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
-		schedule_listed_moves(kc->polls, ev->u.reassigning.n);
+		schedule_listed_moves(kc->polls, ev->u.reassigning.n, kc->now);
 	if (ev->kind == EV_QUORUM && ev->know == KNOW_PRESENT)
 		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
 	schedule_answered(kc->polls, kind, BROKER_NONE, result->bytes, is_refused, kc->now);
@@ -705,17 +707,11 @@ static void ask(struct kclient *kc, enum poll_kind kind, int32_t id)
 static void take_ping_result(
 	struct kclient *kc, const struct read_call *call, struct call_result *result)
 {
-	struct kask *as = call->ctx;
-	bool has_answered = result->end == CALL_ANSWERED || result->end == CALL_UNUSABLE;
-
-	as->is_out = false;
-	note_offset(as->ln, result->ev);
+	note_answer(call->ctx, result);
 	event_free(&result->ev);
-	if (has_answered && note_latency(as))
-		klink_tell(as->ln);
 }
 
-static void ping(struct klink *ln)
+void kasks_ping(struct klink *ln)
 {
 	static const struct read_caller caller = { .take_result = take_ping_result };
 	struct read_call call = {
@@ -738,7 +734,7 @@ static void send_pings(struct kclient *kc)
 	if (kc->now.ms < kc->next_ping.ms)
 		return;
 	for (size_t i = 0; kc->next_ping.ms && i < kc->n_links; i++)
-		ping(kc->links[i]);
+		kasks_ping(kc->links[i]);
 	kc->next_ping.ms = kc->now.ms + kc->times.ping;
 }
 
@@ -747,8 +743,6 @@ void kasks_send(struct kclient *kc)
 	enum poll_kind kind;
 	int32_t id;
 
-	if (schedule_report_late_offset(kc->polls, kc->now))
-		report_failure(kc, POLL_APPLIED, BROKER_NONE, DOUBT_NONE, "no answer yet");
 	while (schedule_next(kc->polls, kc->now, &kind, &id))
 		ask(kc, kind, id);
 	send_pings(kc);

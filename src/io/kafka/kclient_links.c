@@ -151,6 +151,7 @@ static void on_up(struct klink *ln)
 		ln->kc->is_kraft = true;
 		schedule_kraft(ln->kc->polls);
 		ln->applied = kconn_applied_offset(ln->conn);
+		ln->applied_asked = ln->listened;
 		schedule_handshake(ln->kc->polls, ln->id, ln->applied, kconn_least_version(ln->conn), ln->kc->now);
 	}
 	schedule_link(ln->kc->polls, ln->id, LINK_UP, ln->kc->now);

@@ -73,6 +73,7 @@ struct klink {
 	struct call_queue calls;  /* open on `conn` */
 	struct remote_conn remote;
 	int64_t applied;          /* KRaft: its last offset, from the handshake, a ping or a poll */
+	mono_ms applied_asked;    /* when that was requested */
 };
 
 struct kclient {
@@ -189,10 +190,11 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds);
 void kasks_settle(struct kclient *kc);
 /* When the broker is to be called silent, were there nothing to hear until then; {0}: never. */
 mono_ms kasks_silent_at(const struct klink *ln);
-/* How long the broker has sent nothing, although a request is open; 0: none is. */
-dur_ms kasks_unanswered_for(const struct klink *ln);
+/* Sends ApiVersions, unless a poll is open. On KRaft, the answer has the applied offset. */
+void kasks_ping(struct klink *ln);
 /* Calls it so once that time has come. */
 void kasks_note_silence(struct klink *ln);
+void kasks_end_silence(struct klink *ln); /* after any answer */
 /* Polls can wait behind a slow request of a round. A ping on the second connection then shows that the broker isn't silent. */
 void kasks_bypass(struct klink *ln);
 mono_ms kasks_bypass_at(const struct klink *ln); /* {0}: no ping is needed */

@@ -28,6 +28,7 @@ static void on_link_answer(void *ctx, const struct kconn_answer *answer)
 	} else {
 		result = request_decode(ln->kc, &call, ln->id, answer);
 		ln->last_answer = ln->kc->now;
+		kasks_end_silence(ln);
 	}
 	call_report(ln->kc, &call, &result);
 }

@@ -15,19 +15,6 @@ static struct slot *find_slot(struct schedule *sched, enum poll_kind kind, int32
 	return br ? &br->slots[kind] : NULL;
 }
 
-/*
- * In ZooKeeper mode, the list of moves waits in the controller's queue. Moves end meanwhile, and
- * the earlier Metadata would show their new replicas as out of sync.
- */
-static bool outdates_metadata(const struct schedule *sched, const struct slot *slot)
-{
-	bool is_first_list = slot->kind == POLL_REASSIGNING && !slot->is_first_over;
-
-	if (!is_first_list || slot->is_refused || !sched->times.is_alone || sched->kraft.is_on)
-		return false;
-	return slot->took > 2 * sched->metadata->took + SLOW_ANSWER_MS;
-}
-
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
 	bool is_refused, mono_ms now)
 {
@@ -38,10 +25,6 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	kraft_note_view(sched, slot, now);
 	slot->is_refused = is_refused;
 	slot_plan(sched, slot, bytes, now);
-	if (outdates_metadata(sched, slot)) {
-		sched->metadata->is_first_over = false;
-		sched->metadata->timer.due = (mono_ms){ 0 };
-	}
 	slot->n_not_controller = 0;
 	if (is_refused)
 		slot->n_left = 0;
@@ -102,10 +85,9 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 	struct slot *slot = &sched->cluster[kind], *metadata = sched->metadata;
 	bool is_first = !slot->is_first_over;
 	int times = slot->n_not_controller;
-	dur_ms lag = is_first ? 0 : CACHE_LAG_MS;
+	dur_ms lag = is_first ? 0 : CACHE_SPREAD_MS;
 
-	/* Metadata from before the first refusal, or just after it, names the old controller again.
-	 */
+	/* Metadata from before the first refusal, or just after it, names the old controller. */
 	if (times == 0)
 		slot->not_controller_at = now;
 	if (times == 0 || slot->controller_as_of.ms >= slot->not_controller_at.ms + lag)
@@ -113,14 +95,15 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 	slot->n_left = 0;
 	schedule_answered(sched, kind, id, 0, false, now);
 	slot->n_not_controller = times;
+	slot->not_controller = id;
 	if (sched->controller == id)
 		sched->controller = BROKER_NONE;
 	if (is_first && times > 1)
 		return false;
-	if (is_first) {
+	if (is_first)
 		slot->is_first_over = metadata->is_first_over = false;
-		slot->timer.due = (mono_ms){ 0 };
-	}
+	if (times == 1)
+		slot->timer.due.ms = slot->not_controller_at.ms + lag;
 	if (is_first || metadata->timer.wait <= metadata->timer.pace->every)
 		metadata->timer.due = (mono_ms){ 0 };
 	else
@@ -327,6 +310,8 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 	sched->is_idle = needs->is_idle;
 	sched->quiet_from = needs->quiet_from;
 	sched->metadata_from = needs->metadata_from;
+	if (sched->question.ms <= sched->source.asked.ms)
+		sched->source.questioned = needs->question;
 	sched->question = mono_latest(sched->question, needs->question);
 	sched->sizes_from = needs->sizes_from;
 	sched->named_controller = needs->has_controller ? needs->controller : BROKER_NONE;

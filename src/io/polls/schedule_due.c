@@ -89,15 +89,18 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 
 	if (is_probe && timer->sent.ms < sched->metadata_from.ms)
 		return (mono_ms){ 0 };
-	if (slot->kind == POLL_PEER_METADATA && timer->sent.ms < sched->question.ms)
-		return sched->question;
+	mono_ms doubted =
+		mono_latest(sched->question, sched->cluster[POLL_REASSIGNING].not_controller_at);
+
+	if (slot->kind == POLL_PEER_METADATA && timer->sent.ms < doubted.ms)
+		return doubted;
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
 
 	if (due.ms && slot == sched->metadata && sched->times.is_alone && !slot->is_refused)
 		due = mono_earliest(due, metadata_due_early(sched));
 	if (slot == sched->metadata)
 		due = mono_latest(due, source_awaits_peers_until(sched));
-	return due.ms ? mono_earliest(due, kraft_due_after_hint(sched, slot)) : due;
+	return due.ms ? mono_earliest(due, kraft_due_early(sched, slot)) : due;
 }
 
 static bool is_guard_busy(const struct schedule *sched)
@@ -194,7 +197,7 @@ bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, in
 
 mono_ms schedule_deadline(const struct schedule *sched, mono_ms now)
 {
-	mono_ms first = mono_earliest(kraft_offset_late_at(sched), target_deadline(sched, now));
+	mono_ms first = target_deadline(sched, now);
 
 	/* A poll that is due now waits for a connection. */
 	for (size_t i = 0; i < sched->n_slots; i++) {
@@ -240,13 +243,12 @@ void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms 
 {
 	struct timer *timer = &slot->timer;
 	int64_t rate = timer->pace->bytes_per_s;
-	dur_ms took = mono_since(now, timer->sent);
-	bool is_outlier = took >= sched->times.silent && took > slot->took * HICCUP_TIMES;
+	dur_ms waited = mono_since(now, timer->sent), took = waited;
 
 	/* One pause of the broker, the network or kafops says nothing about the cost of a poll. */
-	slot->was_held = is_outlier && slot->is_first_over && !slot->was_held;
-	if (slot->was_held)
-		took = slot->took;
+	if (waited >= sched->times.silent && slot->is_first_over)
+		took = dur_sooner(waited, slot->waited);
+	slot->waited = waited;
 	sched->bytes[slot->kind] -= timer->bytes;
 	timer->bytes = slot->is_refused ? 0 : bytes;
 	sched->bytes[slot->kind] += timer->bytes;

@@ -6,32 +6,24 @@
 enum { FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
 enum { HINT_BYTES_PER_S = 100 * 1000 }; /* for all brokers together */
 
-mono_ms kraft_due_after_hint(const struct schedule *sched, const struct slot *slot)
-{
-	dur_ms apart = slot->type->hint_apart;
-	dur_ms rest = dur_longer(
-		slot->timer.wait, (dur_ms)sched->bytes[slot->kind] * 1000 / HINT_BYTES_PER_S);
-
-	if (!apart || !sched->kraft.hinted.ms ||
-		slot->timer.sent.ms >= sched->kraft.hinted.ms + CACHE_LAG_MS)
-		return (mono_ms){ 0 };
-	return (mono_ms){ slot->timer.sent.ms + dur_longer(apart, rest) };
-}
-
-mono_ms kraft_offset_late_at(const struct schedule *sched)
-{
-	const struct slot *slot = sched->kraft.applied;
-	mono_ms last = mono_latest(slot->timer.sent, sched->kraft.reported);
-
-	if (!slot->is_open || !sched->kraft.hint.stepped.ms)
-		return (mono_ms){ 0 };
-	return (mono_ms){ dur_longer(sched->kraft.hint.stepped.ms + STANDSTILL_CHECK_MS,
-		last.ms + STANDSTILL_REPORT_MS) };
-}
-
 static bool is_offset_readable(const struct schedule *sched)
 {
 	return !sched->kraft.applied->is_refused && !sched->kraft.applied->is_given_up;
+}
+
+mono_ms kraft_due_early(const struct schedule *sched, const struct slot *slot)
+{
+	mono_ms sent = slot->timer.sent, stepped = sched->kraft.hint.stepped;
+	dur_ms rest = dur_longer(
+		slot->timer.wait, (dur_ms)sched->bytes[slot->kind] * 1000 / HINT_BYTES_PER_S);
+	mono_ms rested = { sent.ms + dur_longer(slot->type->hint_apart, rest) };
+
+	if (!slot->type->hint_apart || !stepped.ms)
+		return (mono_ms){ 0 };
+	/* The offset stands still, or its answer is late. Only the quorum can explain that. */
+	if (slot == sched->kraft.quorum && is_offset_readable(sched))
+		return mono_latest(rested, (mono_ms){ stepped.ms + STANDSTILL_CHECK_MS });
+	return sent.ms < sched->kraft.hinted.ms + CACHE_LAG_MS ? rested : (mono_ms){ 0 };
 }
 
 /* A login that may not query the quorum knows only by a tick that the controllers work. */
@@ -189,10 +181,8 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 		sched->kraft.preferred = id;
 	if (hint_take(hint, offset, now))
 		take_hint(sched, now);
-	if (mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS) {
-		timer_note_change(&sched->kraft.quorum->timer, now);
+	if (mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS)
 		is_news |= mono_since(now, sched->kraft.reported) >= STANDSTILL_REPORT_MS;
-	}
 	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS)
 		target_prefer_next(sched, id, now);
 	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
@@ -207,15 +197,4 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 mono_ms schedule_quiet_since(const struct schedule *sched)
 {
 	return hint_quiet_since(&sched->kraft.hint);
-}
-
-bool schedule_report_late_offset(struct schedule *sched, mono_ms now)
-{
-	mono_ms at = kraft_offset_late_at(sched);
-
-	if (!at.ms || now.ms < at.ms)
-		return false;
-	timer_note_change(&sched->kraft.quorum->timer, now);
-	sched->kraft.reported = now;
-	return true;
 }

@@ -21,11 +21,11 @@ struct slot {
 	int32_t at;                  /* the broker that has the open request */
 	int n_not_controller;        /* such answers in a row */
 	mono_ms not_controller_at;   /* the first of them */
+	int32_t not_controller;      /* the broker that gave the last one */
 	mono_ms controller_as_of;    /* controller_asked, when the request was sent */
 	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
-	dur_ms took;                 /* the last answer */
+	dur_ms waited, took;         /* for the last answer, with and without a single pause */
 	struct known_offset view;    /* the last answer is at least this new */
-	bool was_held;               /* the last answer has waited for the end of a pause */
 	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
 };
 
@@ -35,6 +35,7 @@ struct cache_view {
 	uint64_t shape;   /* a digest of only the topics' names, ids and sizes */
 	int64_t epochs;   /* the sum of the leader epochs */
 	size_t n_lagging; /* replicas that are out of sync */
+	int32_t controller;
 };
 
 struct polled_broker {
@@ -47,22 +48,21 @@ struct polled_broker {
 	mono_ms throttled_until;
 	struct known_offset handshake;
 	bool is_unlisted;       /* a bootstrap server that may be a broker which Metadata lacks */
-	mono_ms runs_since;     /* its first answer as such a broker; {0}: none */
-	bool stays_unlisted;    /* after that answer, the source and its peers were queried again */
+	mono_ms confirm_from;   /* it runs, and all caches should know that by then; {0}: no */
+	bool stays_unlisted;    /* after that time, the source and its peers were queried again */
 	mono_ms compared;       /* when its last answer as a peer was requested */
-	uint32_t n_listed;      /* brokers, in that answer */
 	mono_ms differs_since;  /* from the source; {0}: it doesn't */
-	struct cache_view view; /* of the answer that differs */
+	struct cache_view view; /* of its last answer that counts */
 	mono_ms outvoted;       /* its cache was old then, and may still be; {0}: no */
 	struct slot slots[POLL_KINDS];
 };
 
 /* Without ZooKeeper: the last Metadata of all topics, and its comparison with other brokers. */
 struct source_check {
-	mono_ms since; /* of the first answer with this digest; {0}: none has come */
-	mono_ms asked; /* when the last answer was requested */
+	mono_ms since;      /* of the first answer with this digest; {0}: none has come */
+	mono_ms asked;      /* when the last answer was requested */
+	mono_ms questioned; /* the first question that it doesn't answer */
 	struct cache_view view;
-	uint32_t n_listed; /* brokers */
 	int32_t id, controller;
 	int32_t next;     /* gets that poll at once; or BROKER_NONE */
 	int32_t peers[2]; /* may be BROKER_NONE */
@@ -170,10 +170,8 @@ mono_ms source_deadline(const struct schedule *sched);
 /* schedule_kraft.c */
 /* From then on, the first broker may be cut off, so the first round needs others. {0}: never. */
 mono_ms kraft_needs_peers_at(const struct schedule *sched);
-/* {0}: the last poll has shown the last change. */
-mono_ms kraft_due_after_hint(const struct schedule *sched, const struct slot *slot);
-/* {0}: no request for the applied offset is open. */
-mono_ms kraft_offset_late_at(const struct schedule *sched);
+/* After a hint of a change, or during a standstill. {0}: the poll keeps its pace. */
+mono_ms kraft_due_early(const struct schedule *sched, const struct slot *slot);
 /* The first round needs another applied offset. */
 bool kraft_awaits_offset(const struct schedule *sched, bool is_metadata_open);
 /* The last answer was behind the quorum, and the broker has caught up since. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/minmax.h"
 #include "schedule_parts.h"
 
 enum {
@@ -75,7 +76,7 @@ static size_t lagging_in_topic(const struct md_topic *mt)
 static struct cache_view view_of(const struct metadata *md, const struct source_check *source)
 {
 	uint64_t head = hash_int(HASH_START, md->controller);
-	struct cache_view view = { .shape = HASH_START };
+	struct cache_view view = { .shape = HASH_START, .controller = md->controller };
 
 	for (uint32_t i = 0; i < md->n_brokers; i++)
 		view.digest += hash_int(head, md->brokers[i].id);
@@ -164,11 +165,13 @@ static void choose_peers(struct schedule *sched)
 {
 	struct source_check *source = &sched->source;
 	int32_t lowest = BROKER_NONE, highest = BROKER_NONE, controller = BROKER_NONE;
+	/* The controller's peers can answer while it becomes the source. */
+	bool is_switching = source->next != BROKER_NONE && source->next == source->controller;
 
 	for (size_t i = 0; i < sched->n_brokers; i++) {
 		const struct polled_broker *br = sched->brokers[i];
 
-		if (!can_answer(br) || br->id == source->id)
+		if (!can_answer(br) || br->id == (is_switching ? source->next : source->id))
 			continue;
 		if (br->id == source->controller) {
 			controller = br->id;
@@ -203,52 +206,30 @@ static void repeat_in_first_round(struct slot *slot)
 	slot->timer.due = (mono_ms){ 0 };
 }
 
-/* True: both have answered a request from that time on. An older request is repeated. */
-static bool await_peers_since(struct schedule *sched, mono_ms since)
+/* True: the poll has the answer to a request from that time on. An older request is repeated. */
+static bool await_answer(struct slot *slot, mono_ms since)
 {
-	bool have_answered = true;
-
-	for (int i = 0; i < 2 && !sched->kraft.is_on; i++) {
-		struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
-
-		if (!peer)
-			continue;
-		struct slot *slot = &peer->slots[POLL_PEER_METADATA];
-		bool is_old = slot->timer.sent.ms < since.ms;
-
-		if (is_old && !slot->is_open)
-			repeat_in_first_round(slot);
-		have_answered &= !is_old && !slot->is_open;
-	}
-	return have_answered;
-}
-
-static bool peer_lists_more_brokers(const struct schedule *sched)
-{
-	for (int i = 0; i < 2; i++) {
-		const struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
-
-		if (peer && peer->n_listed > sched->source.n_listed)
-			return true;
-	}
+	if (slot->is_open)
+		return false;
+	if (slot->timer.sent.ms >= since.ms)
+		return true;
+	repeat_in_first_round(slot);
+	slot->timer.due = since;
 	return false;
 }
 
 bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 {
 	struct polled_broker *br = target_find(sched, id);
+	int64_t listed_at = MAX(sched->kraft.hint.newest, sched->metadata->view.offset);
 
 	if (!br || !br->is_unlisted)
 		return false;
-	/* The source is the one that lags. */
-	if (sched->kraft.hint.stepped.ms && br->handshake.offset > sched->kraft.hint.newest)
+	if (listed_at > 0 && br->handshake.offset > listed_at) /* the source is the one that lags */
 		return false;
-	if (!br->runs_since.ms) {
-		br->runs_since = sched->source.disputed = now;
-		if (sched->once)
-			repeat_in_first_round(sched->metadata);
-	}
-	return br->stays_unlisted && !peer_lists_more_brokers(sched);
+	if (!br->confirm_from.ms)
+		br->confirm_from.ms = sched->source.disputed.ms = now.ms + CACHE_LAG_MS;
+	return br->stays_unlisted;
 }
 
 static void await_unlisted(struct schedule *sched, struct polled_broker *br)
@@ -274,21 +255,33 @@ void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted)
 		await_unlisted(sched, br);
 	br->is_unlisted = is_unlisted;
 	if (!is_unlisted || br->has_failed) {
-		br->runs_since.ms = 0;
+		br->confirm_from.ms = 0;
 		br->stays_unlisted = false;
 	}
-	if (br->runs_since.ms > sched->metadata->timer.sent.ms && sched->once)
-		repeat_in_first_round(sched->metadata);
 }
 
 /* The broker may have registered a moment ago, and the source's cache may lag. */
 static void confirm_unlisted(struct schedule *sched, struct polled_broker *br)
 {
-	if (!br->runs_since.ms || br->stays_unlisted || !await_peers_since(sched, br->runs_since))
+	if (!br->confirm_from.ms || br->stays_unlisted)
 		return;
-	br->stays_unlisted = sched->source.asked.ms >= br->runs_since.ms;
+	if (sched->once)
+		await_answer(sched->metadata, br->confirm_from);
+	bool have_answered = sched->source.asked.ms >= br->confirm_from.ms, agree = true;
+
+	for (int i = 0; i < 2 && !sched->kraft.is_on; i++) {
+		struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
+
+		if (!peer)
+			continue;
+		have_answered &= await_answer(&peer->slots[POLL_PEER_METADATA], br->confirm_from);
+		agree &= peer->view.digest == sched->source.view.digest;
+	}
+	br->stays_unlisted = have_answered && agree;
 	if (br->stays_unlisted)
 		await_unlisted(sched, br);
+	else if (have_answered)
+		br->confirm_from.ms = 0;
 }
 
 /* ---- moves that end during the first round ---- */
@@ -310,9 +303,16 @@ static size_t count_likely_moves(const struct md_topic *mt)
 	return n;
 }
 
-void schedule_listed_moves(struct schedule *sched, size_t n_moves)
+/* Moves may have ended while the list waited for the controller's queue, or for a connection. */
+void schedule_listed_moves(struct schedule *sched, size_t n_moves, mono_ms now)
 {
-	if (!sched->cluster[POLL_REASSIGNING].is_first_over && n_moves < sched->source.n_moves)
+	const struct slot *list = &sched->cluster[POLL_REASSIGNING];
+	dur_ms trip = sched->metadata->took;
+	dur_ms usual = sched->kraft.is_on ? CONNECT_TRIPS * trip + CACHE_SPREAD_MS
+					  : 2 * trip + SLOW_ANSWER_MS;
+	bool has_waited = sched->times.is_alone && mono_since(now, list->timer.sent) > usual;
+
+	if (!list->is_first_over && (has_waited || n_moves < sched->source.n_moves))
 		repeat_in_first_round(sched->metadata);
 }
 
@@ -351,23 +351,27 @@ static bool is_worse(const struct polled_broker *br, const struct cache_view *ow
 
 /* The view of `br` counts, and not `own`. `other` is the second peer. */
 static bool outvotes(const struct schedule *sched, const struct polled_broker *br, int32_t other,
-	const struct cache_view *own)
+	const struct cache_view *own, mono_ms asked)
 {
 	const struct source_check *source = &sched->source;
 	const struct polled_broker *second = find_differing_peer(sched, other, own);
+	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
+	bool has_resigned = probe->n_not_controller > 0 && probe->not_controller == own->controller;
 	bool is_repeated = own->digest == source->view.digest;
 
 	if (is_newer(own, &br->view))
 		return false;
 	if (is_newer(&br->view, own))
 		return is_repeated || is_worse(br, own);
+	if (has_resigned && br->view.controller != own->controller)
+		return true;
 	bool all_are_worse = is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own));
 	bool all_agree = second && second->view.digest == br->view.digest;
 
 	if (all_are_worse)
 		return is_repeated || has_open_question(sched);
 	/* A cache that has just changed may be ahead of the others. */
-	if (!all_agree || !is_repeated)
+	if (!all_agree || !is_repeated || second->differs_since.ms > asked.ms)
 		return false;
 	/* The controller's cache is usually the first to show a fault. */
 	return source->id != source->controller || br->view.n_lagging >= own->n_lagging;
@@ -384,7 +388,7 @@ static bool switch_if_outvoted(
 		const struct polled_broker *br = find_differing_peer(sched, source->peers[i], own);
 
 		if (!br || br->differs_since.ms > asked.ms ||
-			!outvotes(sched, br, source->peers[1 - i], own))
+			!outvotes(sched, br, source->peers[1 - i], own, asked))
 			continue;
 		if (loser)
 			loser->outvoted = now;
@@ -482,11 +486,11 @@ void schedule_peer_metadata(
 	struct cache_view view = view_of(md, source);
 	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS;
 
-	br->n_listed = md->n_brokers;
 	if (view.digest == source->view.digest) {
 		if (id == source->controller)
 			source->awaits_new_controller = false;
 		br->differs_since.ms = 0;
+		br->view = view;
 		if (mono_since(now, br->outvoted) >= LONG_CACHE_LAG_MS)
 			br->outvoted.ms = 0;
 		return;
@@ -517,21 +521,13 @@ mono_ms source_awaits_peers_until(const struct schedule *sched)
 
 		if (!br || br->compared.ms >= sched->question.ms)
 			continue;
+		if (br->differs_since.ms && br->compared.ms >= source->questioned.ms)
+			continue; /* a series of questions would hold the news back for ever */
 		dur_ms wait = CONFIRM_WAIT_MS + 2 * br->slots[POLL_PEER_METADATA].took;
 
 		until = mono_latest(until, (mono_ms){ sched->question.ms + wait });
 	}
 	return until;
-}
-
-static void spare_new_peers(struct schedule *sched)
-{
-	for (size_t i = 0; i < sched->n_brokers; i++) {
-		struct polled_broker *br = sched->brokers[i];
-
-		if (!is_bootstrap(br) && !source_has_peer(sched, br->id))
-			br->slots[POLL_PEER_METADATA].is_first_over = true;
-	}
 }
 
 static void take_new_view(struct schedule *sched, bool is_other_source, mono_ms now)
@@ -560,16 +556,12 @@ void schedule_source_metadata(
 	struct cache_view view = view_of(md, source);
 	bool is_repeated = !is_first && view.digest == source->view.digest;
 
-	/* Two brokers agree, so the first round waits only for requests that are on their way. */
-	if (is_other_source && is_repeated)
-		spare_new_peers(sched);
 	if (is_first || id == source->next)
 		source->next = BROKER_NONE;
 	source->judges = judges;
 	source->id = id;
 	source->asked = sched->metadata->timer.sent;
 	source->view = view;
-	source->n_listed = md->n_brokers;
 	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
 	source->n_moves = 0;
@@ -617,7 +609,7 @@ bool source_delays(const struct schedule *sched, const struct slot *slot)
 /* An unlisted broker that runs is queried again, after the source and its peers. */
 static bool is_compared_in_full(const struct polled_broker *br)
 {
-	bool awaits_confirmation = br->runs_since.ms && !br->stays_unlisted;
+	bool awaits_confirmation = br->confirm_from.ms && !br->stays_unlisted;
 
 	return br->slots[POLL_PEER_METADATA].is_first_over && !awaits_confirmation;
 }
@@ -634,7 +626,7 @@ mono_ms source_deadline(const struct schedule *sched)
 
 		if (!source_queries(sched, br) || br->has_failed || is_compared_in_full(br))
 			continue;
-		bool may_be_down = is_bootstrap(br) && !br->runs_since.ms;
+		bool may_be_down = is_bootstrap(br) && !br->confirm_from.ms;
 
 		wait = dur_longer(wait, may_be_down ? UNLISTED_WAIT_MS : CONFIRM_WAIT_MS);
 	}

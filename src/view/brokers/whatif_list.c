@@ -255,6 +255,7 @@ static void describe(struct view *view)
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
 	struct opened_whatif *opened = view->state;
+	mono_ms awaited = whatif_awaits_metadata_from(&opened->wi, &opened->question);
 	struct ids nodes = { 0 };
 	const char **topics = NULL;
 	size_t n = 0;
@@ -265,6 +266,7 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 	need_add(needs,
 		(struct need){ .metadata_from = mono_latest(opened->asked, opened->unlisted_at),
 			.sizes_from = opened->unlisted_at });
+	need_add(needs, (struct need){ .metadata_from = awaited });
 	need_add(needs, whatif_offsets_need(&opened->wi, view->cl));
 	if (whatif_needs_recent(&opened->wi))
 		need_add(needs, (struct need){ .facts = NEED_RECENT });

@@ -9,6 +9,7 @@
 #include "evidence.h"
 
 enum { STATUS_MS = 10000 }; /* its default --timeout */
+enum { BACKLOG_READINGS = 3 };
 
 /* What a state must have. The number is a broker's id or a count. */
 typedef bool state_test(const struct history *history, const struct true_state *state, int number);
@@ -239,8 +240,13 @@ void judge_screen(struct history *history, const struct answer *answer)
 		return;
 	}
 	bool is_due = answer->has_seen_health || now - answer->asked > link_first_patience(link);
+	int64_t calm_since = now - link_patience(link);
 
-	if (is_due && !has_held_since(history, now - link_patience(link), is_troubled, 0))
+	/* The requests that have piled up during a lost network get their answers first. */
+	if (has_held_since(
+		    history, calm_since - BACKLOG_READINGS * link_reading(link), is_offline, 0))
+		return;
+	if (is_due && !has_held_since(history, calm_since, is_troubled, 0))
 		refuse(history, "no answer when healthy", answer);
 }
 

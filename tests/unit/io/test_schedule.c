@@ -255,6 +255,8 @@ static void metadata_is_repeated_after_a_list_of_moves_that_had_to_wait(void **s
 		assert_true(schedule_next(kp, now, &kind, &id));
 		assert_int_equal(kind, order[i]);
 		now.ms += kind == POLL_REASSIGNING ? 2000 : 2;
+		if (kind == POLL_REASSIGNING)
+			schedule_listed_moves(kp, 0, now);
 		schedule_answered(kp, kind, id, 100, false, now);
 	}
 	assert_true(schedule_is_first_over(kp));

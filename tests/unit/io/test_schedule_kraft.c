@@ -22,7 +22,7 @@ struct simulation {
 	enum poll_kind hangs;
 	size_t bytes[POLL_KINDS];
 	dur_ms took[POLL_KINDS];
-	int sent[POLL_KINDS], n_late;
+	int sent[POLL_KINDS];
 	int32_t source; /* of the last Metadata */
 };
 
@@ -49,7 +49,6 @@ static void run(struct simulation *sim, dur_ms time, dur_ms change_every)
 	memset(sim->sent, 0, sizeof(sim->sent));
 	for (dur_ms i = 0; i < time; i++, sim->now.ms++) {
 		sim->n_changes += change_every && i % change_every == 0;
-		sim->n_late += schedule_report_late_offset(sim->sched, sim->now);
 		while (schedule_next(sim->sched, sim->now, &kind, &id))
 			answer(sim, kind, id);
 	}
@@ -89,7 +88,7 @@ static void ticks_cause_no_request(void **state)
 	run(sim, 60000, 0);
 	assert_in_range(sim->sent[POLL_METADATA], 1, 13);
 	assert_in_range(sim->sent[POLL_SETTINGS], BROKERS, 3 * BROKERS);
-	assert_int_equal(sim->n_late, 0);
+	assert_in_range(sim->sent[POLL_QUORUM], 18, 23);
 }
 
 static void a_change_makes_metadata_moves_and_settings_due(void **state)
@@ -198,17 +197,15 @@ static void a_broker_whose_offset_stops_is_replaced(void **state)
 	assert_in_range(sim->sent[POLL_QUORUM], 1, 3);
 }
 
-static void a_late_offset_is_reported_before_the_view_is_stale(void **state)
+static void a_late_offset_makes_the_quorum_due(void **state)
 {
 	struct simulation *sim = *state;
 
 	sim->hangs = POLL_APPLIED;
 	run(sim, 300, 0);
-	assert_int_equal(sim->n_late, 0);
 	run(sim, STANDSTILL_MS - 300, 0);
-	assert_in_range(sim->n_late, 4, 8);
 	assert_in_range(sim->sent[POLL_QUORUM], 2, 3);
-	assert_in_range(mono_since(schedule_deadline(sim->sched, sim->now), sim->now), 0, 200);
+	assert_in_range(mono_since(schedule_deadline(sim->sched, sim->now), sim->now), 0, 800);
 }
 
 static void another_broker_reports_its_offset_before_it_gives_configs(void **state)
@@ -243,7 +240,7 @@ UNIT_MAIN()
 		TEST(a_question_gets_another_reading_if_its_broker_was_left_meanwhile),
 		TEST(a_small_cluster_with_late_answers_is_read_each_second),
 		TEST(a_broker_whose_offset_stops_is_replaced),
-		TEST(a_late_offset_is_reported_before_the_view_is_stale),
+		TEST(a_late_offset_makes_the_quorum_due),
 		TEST(another_broker_reports_its_offset_before_it_gives_configs),
 	};
 

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "base/hash.h"
+#include "core/cluster/delays.h"
 #include "core/cluster/metadata.h"
 #include "tests/lib/unit.h"
 
@@ -16,6 +17,7 @@ enum { LISTED = 3, BOOTSTRAP = -2, STEP_MS = 10 };
 struct cache {
 	int32_t controller;
 	bool lists_fourth_broker;
+	bool has_move; /* a partition has a new replica */
 };
 
 /* A console without ZooKeeper. The bootstrap server is the fourth broker. */
@@ -24,6 +26,7 @@ struct simulation {
 	mono_ms now;
 	struct cache caches[LISTED];
 	int32_t source; /* of the last Metadata */
+	int n_readings;
 	bool found_unregistered;
 };
 
@@ -34,13 +37,31 @@ struct request {
 
 static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 {
+	if (kind == POLL_REASSIGNING)
+		return; /* the test answers it */
 	if (id == BOOTSTRAP) {
 		schedule_answered(sim->sched, kind, id, 0, false, sim->now);
 		sim->found_unregistered |= schedule_runs_unlisted(sim->sched, id, sim->now);
 		return;
 	}
 	struct md_broker brokers[] = { { .id = 0 }, { .id = 1 }, { .id = 2 }, { .id = 3 } };
+	static const int32_t replicas[] = { 0, 1 };
+	struct md_partition partitions[] = {
+		{ .partition = 0,
+			.replicas = replicas,
+			.n_replicas = 1,
+			.isr = replicas,
+			.n_isr = 1 },
+		{ .partition = 1,
+			.replicas = replicas,
+			.n_replicas = 2,
+			.isr = replicas,
+			.n_isr = 1 },
+	};
+	struct md_topic topic = { .name = "t", .partitions = partitions, .n_partitions = 2 };
 	struct metadata md = {
+		.topics = &topic,
+		.n_topics = sim->caches[id].has_move,
 		.controller = sim->caches[id].controller,
 		.brokers = brokers,
 		.n_brokers = LISTED + sim->caches[id].lists_fourth_broker,
@@ -48,6 +69,7 @@ static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 
 	if (kind == POLL_METADATA && schedule_drop_if_old(sim->sched, id, &md, 0, sim->now))
 		return;
+	sim->n_readings += kind == POLL_METADATA;
 	schedule_answered(sim->sched, kind, id, 0, false, sim->now);
 	if (kind == POLL_PEER_METADATA) {
 		schedule_peer_metadata(sim->sched, id, &md, sim->now);
@@ -77,11 +99,11 @@ static void set_all_caches(struct simulation *sim, struct cache cache)
 		sim->caches[id] = cache;
 }
 
-static void connect_all(struct simulation *sim, bool once)
+static void connect_all(struct simulation *sim, bool once, unsigned more_polls)
 {
 	static const int32_t ids[] = { 0, 1, 2, BOOTSTRAP };
 	struct poll_times times = poll_times_alone();
-	unsigned polls = 1u << POLL_METADATA | 1u << POLL_PEER_METADATA;
+	unsigned polls = 1u << POLL_METADATA | 1u << POLL_PEER_METADATA | more_polls;
 
 	*sim = (struct simulation){ .now = { 1000 } };
 	sim->sched = schedule_new(&times, polls, once, 1);
@@ -92,7 +114,7 @@ static void connect_all(struct simulation *sim, bool once)
 
 static void begin(struct simulation *sim)
 {
-	connect_all(sim, false);
+	connect_all(sim, false, 0);
 	set_all_caches(sim, (struct cache){ .controller = 0, .lists_fourth_broker = true });
 	run(sim, 10000);
 }
@@ -111,7 +133,11 @@ static void read_once(struct simulation *sim, uint64_t seed)
 			open[n_open++] = next;
 		if (schedule_is_first_over(sim->sched))
 			return;
-		assert_true(n_open > 0);
+		if (n_open == 0) {
+			assert_true(schedule_deadline(sim->sched, sim->now).ms > 0);
+			sim->now = schedule_deadline(sim->sched, sim->now);
+			continue;
+		}
 		size_t chosen = chance / 2 % n_open;
 
 		next = open[chosen];
@@ -160,11 +186,48 @@ static void a_single_reading_finds_an_unregistered_broker_in_any_order_of_answer
 	for (uint64_t seed = 0; seed < 600; seed++) {
 		struct simulation sim;
 
-		connect_all(&sim, true);
+		connect_all(&sim, true, 0);
 		set_all_caches(&sim, (struct cache){ .controller = (int32_t)(seed % LISTED) });
 		read_once(&sim, seed);
 		if (!sim.found_unregistered)
 			fail_msg("seed %d", (int)seed);
+		schedule_free(&sim.sched);
+	}
+}
+
+/* A single reading has its Metadata, and waits for the list of moves. */
+static void await_list(struct simulation *sim, bool has_move, dur_ms time)
+{
+	connect_all(sim, true, 1u << POLL_REASSIGNING);
+	set_all_caches(sim, (struct cache){ .lists_fourth_broker = true, .has_move = has_move });
+	run(sim, time);
+	assert_true(schedule_is_open(sim->sched, POLL_REASSIGNING, 0));
+	sim->n_readings = 0;
+}
+
+static void metadata_is_repeated_only_if_the_first_list_lacks_its_move(void **state)
+{
+	for (int n_listed = 0; n_listed <= 1; n_listed++) {
+		struct simulation sim;
+
+		await_list(&sim, true, 50);
+		schedule_listed_moves(sim.sched, (size_t)n_listed, sim.now);
+		schedule_answered(sim.sched, POLL_REASSIGNING, 0, 0, false, sim.now);
+		run(&sim, 50);
+		assert_int_equal(sim.n_readings, n_listed == 0);
+		schedule_free(&sim.sched);
+	}
+}
+
+static void old_metadata_is_repeated_when_its_controller_fails(void **state)
+{
+	for (dur_ms age = 50; age <= 2050; age += 2000) {
+		struct simulation sim;
+
+		await_list(&sim, false, age);
+		schedule_link(sim.sched, 0, LINK_FAILED, sim.now);
+		run(&sim, 50);
+		assert_int_equal(sim.n_readings, age > CACHE_SPREAD_MS);
 		schedule_free(&sim.sched);
 	}
 }
@@ -176,6 +239,8 @@ UNIT_MAIN()
 		cmocka_unit_test(a_broker_is_not_unregistered_while_another_cache_lists_it),
 		cmocka_unit_test(
 			a_single_reading_finds_an_unregistered_broker_in_any_order_of_answers),
+		cmocka_unit_test(metadata_is_repeated_only_if_the_first_list_lacks_its_move),
+		cmocka_unit_test(old_metadata_is_repeated_when_its_controller_fails),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
