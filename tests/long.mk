@@ -6,7 +6,7 @@ LONG_SUITE = KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_buil
 .PHONY: truth truth-plans truth-runs truth-rates truth-kraft sim sim-runs sim-polled kill kill-runs soak fuzz bench
 
 truth: all truth-plans truth-runs truth-rates truth-kraft truth-runs-kraft truth-stop truth-groups truth-records truth-alarms \
-		truth-evidence truth-layouts truth-takeovers
+		truth-evidence truth-layouts truth-rules truth-takeovers
 	$(LONG_SUITE) truth 'TRUTH_VERSIONS TRUTH_SCENARIOS' bash $(srcdir)/tests/e2e/truth-table.sh
 
 truth-plans: all
@@ -44,6 +44,10 @@ truth-alarms: all
 .PHONY: truth-evidence
 truth-evidence: all
 	$(LONG_SUITE) truth-evidence 'EVIDENCE_PROGRAM EVIDENCE_ONLY SEED' bash $(srcdir)/tests/evidence/run.sh
+
+.PHONY: truth-rules
+truth-rules:
+	$(LONG_SUITE) truth-rules 'RULES_ONLY RULES_SEARCH' bash $(srcdir)/tests/sim/evidence/rules.sh
 
 .PHONY: truth-takeovers
 truth-takeovers: all
