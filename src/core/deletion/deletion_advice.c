@@ -415,11 +415,11 @@ static bool has_left_ineligible(const struct deletion_analysis *an, const struct
 	return is_current ? an->de->is_ineligible : ha->is_blocked_by_broker;
 }
 
-/* What holds it up now holds up the last attempt, while it goes on; of the others it is kept. */
+/* A result stays as it was noted. Only a last attempt without a noted reason gets the present one. */
 static const char *outcome_text(struct deletion_analysis *an, const struct history_attempt *ha, bool is_last, size_t *why_at)
 {
 	bool is_end = deletion_state_is_end(an->de->state);
-	const char *why = is_last && !is_end ? an->de->why : ha->why;
+	const char *why = is_last && !is_end && ha->why[0] == '\0' ? an->de->why : ha->why;
 
 	if (is_last && an->de->state == DELETION_REFUSED)
 		return "refused";

@@ -67,7 +67,7 @@ static dur_ms delete_delay(const struct deletion_analysis *an, int32_t broker)
 	return set != NULL && str_to_i64(set, 0, INT64_C(86400000) * 3650, &ms) ? ms : DELETE_DELAY_MS;
 }
 
-static void find_space(struct deletion_analysis *an)
+void deletion_find_space(struct deletion_analysis *an)
 {
 	int64_t at = 0;
 
@@ -225,7 +225,7 @@ static void done(struct deletion_analysis *an)
 	}
 	ended_replicas(an);
 	count_orphans(an);
-	find_space(an);
+	deletion_find_space(an);
 }
 
 /* A new controller reads all before it tells the brokers anything: until then its own broker says what the one before told it. */

@@ -192,6 +192,7 @@ void deletion_unanswered(struct deletion_analysis *an); /* the texts for a reque
 void deletion_refused(struct deletion_analysis *an);    /* and for one that was refused or not sent */
 void deletion_ineligible(struct deletion_analysis *an); /* after deletion_analyse */
 void deletion_end(struct deletion_analysis *an);       /* the marker is gone */
+void deletion_find_space(struct deletion_analysis *an); /* when the disk space of a deleted topic is free */
 void deletion_after_pass(struct deletion_analysis *an); /* T3 to T7b, after deletion_replicas */
 void deletion_replicas(struct deletion_analysis *an);  /* verdicts of all, with evidence */
 void deletion_list_replicas(struct deletion_analysis *an, const char *rule); /* as the history has them, without verdicts */

@@ -283,4 +283,6 @@ void deletion_of_request(struct deletion_analysis *an)
 		describe_recreated(an);
 	else
 		describe_not_deleted(an);
+	if (an->hist->end == HISTORY_GONE || an->hist->end == HISTORY_RECREATED)
+		deletion_find_space(an);
 }

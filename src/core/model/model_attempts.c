@@ -74,8 +74,9 @@ void model_attempts_lost(struct model *md)
 {
 	for (size_t i = 0; i < md->cl.n_histories; i++) {
 		struct deletion_history *wi = md->cl.histories[i];
+		bool has_result = wi->n_attempts > 0 && wi->attempts[wi->n_attempts - 1].why[0] != '\0';
 
-		if (history_is_live(wi) && model_attempt_note(md, wi))
+		if (history_is_live(wi) && !has_result && model_attempt_note(md, wi))
 			model_history_touch(md, wi);
 	}
 }

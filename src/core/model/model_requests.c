@@ -330,6 +330,17 @@ static void settle(struct model *md, struct deletion_history *hist)
 		model_history_end(md, hist, end);
 }
 
+/* An operator or a client can create the topic long after its deletion has ended. */
+static void note_return(struct model *md, struct deletion_history *hist)
+{
+	const struct topic *tp = cluster_topic_find(&md->cl, hist->topic);
+
+	if (tp == NULL || !has_other_id(hist, tp))
+		return;
+	hist->end = HISTORY_RECREATED;
+	model_history_touch(md, hist);
+}
+
 static bool are_strays_retired(const struct cluster *cl, const struct deletion_history *hist)
 {
 	for (size_t i = 0; i < hist->n_replicas; i++)
@@ -352,6 +363,8 @@ void model_requests_settle(struct model *md)
 			settle_moves(md, hist);
 		if (history_has_strays(hist) && are_strays_retired(cl, hist))
 			model_dismiss_strays(md, hist->topic, hist->request.id, md->seen);
+		if (hist->end == HISTORY_GONE)
+			note_return(md, hist);
 		if (!is_open_request(hist))
 			continue;
 		/* Another process has deleted a later topic of this name. */

@@ -150,11 +150,22 @@ static void put_rows(struct view *view, const struct deletion *dl, const size_t 
 	}
 }
 
+/* Every replica is certainly deleted, so a table of them would say nothing. */
+static bool is_all_deleted(const struct deletion *dl)
+{
+	for (size_t i = 0; i < dl->n_replicas; i++)
+		if (dl->replicas[i].phase != PHASE_DONE ||
+			dl->replicas[i].phase_certainty != CERTAINTY_CERTAIN)
+			return false;
+	return dl->n_replicas > 0 &&
+		(dl->state == DELETION_DONE || dl->state == DELETION_RECREATED);
+}
+
 static void put_partitions(struct view *view, const struct deletion *dl)
 {
 	size_t widths[ABREAST_MAX] = { 0 };
 
-	if (has_no_topic(view, dl))
+	if (has_no_topic(view, dl) || is_all_deleted(dl))
 		return;
 	page_gap(&view->page);
 	if (dl->n_replicas == 0)
@@ -274,9 +285,6 @@ static void put_page(struct view *view, const struct deletion *dl)
 		page_gap(pg);
 		put_attempts(view, dl, older, ATTEMPTS_SHOWN);
 	}
-	if (dl->meantime && *dl->meantime)
-		page_gap(pg);
-	page_text(pg, "NOTE", dl->meantime, CELL_DIM);
 }
 
 /* ---- evidence ---- */
@@ -351,8 +359,14 @@ const struct deletion *deletion_by_key(const struct deletions *all, const char *
 	return NULL;
 }
 
-static void put_marker_note(struct view *view, const struct deletion *dl)
+/* They rarely change, so the pane next to the list leaves them to the page. */
+static void put_notes(struct view *view, const struct deletion *dl)
 {
+	if (view->owner)
+		return;
+	if (dl->meantime && *dl->meantime)
+		page_gap(&view->page);
+	page_text(&view->page, "NOTE", dl->meantime, CELL_DIM);
 	if (deletion_state_is_end(dl->state) || !behaviour_of(view->cl)->has_znodes)
 		return;
 	page_gap(&view->page);
@@ -386,7 +400,7 @@ static void describe(struct view *view)
 				put_replica(view, &dl->replicas[i]);
 	} else {
 		put_page(view, dl);
-		put_marker_note(view, dl);
+		put_notes(view, dl);
 	}
 }
 

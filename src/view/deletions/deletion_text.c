@@ -72,6 +72,11 @@ struct cell deletion_meter(const struct deletion *dl, int columns, struct arena 
 	return cell_meter(ar, style, dl->n_by_phase[PHASE_DONE], (int64_t)dl->n_replicas, columns);
 }
 
+static const char *space_text(const struct deletion *dl, wall_ms now, struct arena *ar)
+{
+	return dl->space_free_at.ms > now.ms ? arena_printf(ar, "disk space free in %s", UNITS_DUR(dl->space_free_at.ms - now.ms)) : "";
+}
+
 static const char *end_text(const struct deletion *dl, wall_ms now, struct arena *ar)
 {
 	if (dl->is_unmarked)
@@ -82,14 +87,14 @@ static const char *end_text(const struct deletion *dl, wall_ms now, struct arena
 		return dl->certainty == CERTAINTY_CERTAIN ? "deletion disabled" : "deletion disabled?";
 	if (dl->orphans > 0)
 		return arena_printf(ar, "%d orphan replica%s left", dl->orphans, dl->orphans == 1 ? "" : "s");
-	return dl->space_free_at.ms > now.ms ? arena_printf(ar, "disk space free in %s", UNITS_DUR(dl->space_free_at.ms - now.ms)) : "";
+	return space_text(dl, now, ar);
 }
 
 const char *deletion_why_text(const struct deletion *dl, wall_ms now, struct arena *ar)
 {
 	if (deletion_state_is_end(dl->state) && dl->request_id == 0)
 		return end_text(dl, now, ar);
-	return dl->why ? dl->why : "";
+	return dl->why && *dl->why ? dl->why : space_text(dl, now, ar);
 }
 
 /* ---- the restart of a broker --------------------------------------------------------------------- */

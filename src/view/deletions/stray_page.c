@@ -41,6 +41,9 @@ static void describe(struct view *view)
 	view_title(view, "   %s   requested %s ago", deletion_state_name(de->state),
 		UNITS_DUR(view->now.ms - de->marked_at.ms));
 	page_text(pg, "RESULT", de->end_reason ? de->end_reason : de->next, CELL_NORMAL);
+	if (de->space_free_at.ms > view->now.ms)
+		page_printf(pg, "NEXT", CELL_NORMAL, "The disk space is free in %s.",
+			UNITS_DUR(de->space_free_at.ms - view->now.ms));
 	page_text(pg, "DO", de->act, CELL_NORMAL);
 	for (size_t i = 0; i < de->strays.n; i++)
 		put_place(pg, &de->strays.v[i], i);

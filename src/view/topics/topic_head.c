@@ -258,12 +258,14 @@ static void head_identity(struct view *view, const struct topic *tp, struct strb
 {
 	if (tp->node.know != KNOW_PRESENT)
 		return;
-	strbuf_printf(sb, "topic id %s", tp->topic_id ? tp->topic_id : identity_is_guessed(&tp->identity) ? "not reported" : "-");
+	if (tp->topic_id)
+		strbuf_printf(sb, "topic id %s", tp->topic_id);
 	if (tp->created.ms)
-		strbuf_printf(sb, ", created %s ago", UNITS_DUR(view->now.ms - tp->created.ms));
+		strbuf_printf(sb, "%screated %s ago", sb->len > 0 ? ", " : "", UNITS_DUR(view->now.ms - tp->created.ms));
 	if (tp->last_change.ms)
-		strbuf_printf(sb, ", last change %s ago", UNITS_DUR(view->now.ms - tp->last_change.ms));
-	head_put(view, sb, CELL_DIM);
+		strbuf_printf(sb, "%slast change %s ago", sb->len > 0 ? ", " : "", UNITS_DUR(view->now.ms - tp->last_change.ms));
+	if (sb->len > 0)
+		head_put(view, sb, CELL_DIM);
 }
 
 static void put_reader(

@@ -288,7 +288,7 @@ static void what_is_not_read_yet_is_a_question_mark(void **state)
 	assert_text(vm, 55,
 		"a   2 partitions   RF 2\n"
 		"1 not read yet\n"
-		"topic id -, created 1s ago, last change 0s ago\n"
+		"created 1s ago, last change 0s ago\n"
 		"   PART LEADER  REPLICAS ISR UNDER SINCE STATE\n"
 		"      0      1  1 2      1,2 -           ok\n"
 		"      1      ?  2? 1?    ?   ?           ?\n");
@@ -549,7 +549,7 @@ static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **s
 	assert_text(vm, 101,
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
-		"topic id -, created 16s ago, last change 13s ago\n"
+		"created 16s ago, last change 13s ago\n"
 		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE  WHERE                STATE       EPOCH\n"
 		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB  9:d1 4:? 7:?         under           5\n"
 		"      1      4  4 9      4,9   -           1.0 MiB?  4:? 9:d2             ok              5\n");
@@ -558,7 +558,7 @@ static void a_partition_has_its_leaders_size_and_where_its_replicas_lie(void **s
 	assert_text(vm, 100,
 		"orders   2 partitions   RF 2 to 3   25 GiB?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
-		"topic id -, created 23s ago, last change 20s ago\n"
+		"created 23s ago, last change 20s ago\n"
 		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE  WHERE                 STATE       EPOCH\n"
 		"      0      9  9 4 7!   9,4   ≤22:13:31     25 GiB  9:d1 4:d1>d2 63% 7:?  under           5\n"
 		"      1      4  4 9      4,9   -            2.0 MiB  4:d1 9:d2             ok              5\n");
@@ -580,7 +580,7 @@ static void a_replica_in_an_offline_dir_has_its_mark(void **state)
 	assert_text(vm, 100,
 		"orders   2 partitions   RF 2 to 3   9 B?\n"
 		"1 under-replicated since 22:13:31 or earlier, missing broker 7\n"
-		"topic id -, created 23s ago, last change 20s ago\n"
+		"created 23s ago, last change 20s ago\n"
 		"   PART LEADER  REPLICAS ISR   UNDER SINCE     SIZE  WHERE                 STATE       EPOCH\n"
 		"      0      9  9 4 7!   9,4   ≤22:13:31        4 B  9:d1 4:- 7:?          under           5\n"
 		"      1      4  4 9x     4,9   -                5 B  4:d1 9:x              ok              5\n");
