@@ -163,6 +163,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		aftermath_put(&it, &re, &cm->items[i], fa.cl, cm->text);
 		*array_push(re.items, re.n_items, cap) = it;
 	}
+	aftermath_put_topics(&re, fa.cl, cm->text);
 	if (!is_outcome)
 		record_decision(g, &re, &fa);
 	ok = (is_outcome && re.n_items == 0) || write_parts(g, re, err);

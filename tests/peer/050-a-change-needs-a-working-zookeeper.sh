@@ -4,7 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 
 brokers_up 30
-is 'a change on a healthy cluster reads one config' "$(delete t29) $(topics_read)" '0 "requested" t0'
+is 'a deletion reads one config as a probe, and its own for the journal' "$(delete t29) $(topics_read)" '0 "requested" t0 t29'
 state forbid-configs
 is 'a login that may read no config can still delete' "$(delete t28)" '0 "requested"'
 

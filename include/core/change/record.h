@@ -54,6 +54,9 @@ struct record_item {
 	const char *text;            /* the sentence that came with the outcome; NULL: none */
 	/* Only if the item is not a whole topic; else NULL, and not written. */
 	const char *name, *before, *after;
+	/* Only in the intent of a deletion: what is needed to create the topic again. */
+	size_t replication_factor;   /* 0: unknown */
+	const char *overrides;       /* a JSON object, without secrets; NULL: unknown */
 	/* What an undo needs to find the item again. Only written with `has_key`. */
 	bool has_key;
 	int32_t partition, broker;   /* -1: none */

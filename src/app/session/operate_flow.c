@@ -125,16 +125,26 @@ static void request_round(struct operate *op, dur_ms after)
 	op->read.deadline = deadline_in(op, after + op->order.timeout);
 }
 
+static void begin_round(struct operate *op)
+{
+	if (op->read.facts & NEEDS_OF_ROUNDS)
+		request_round(op, 0);
+	else
+		op->read.step = READ_DONE;
+}
+
 static void begin_read(struct operate *op, const struct command *cm, enum command_phase phase)
 {
 	op->read = (struct change_read){ .facts = declare(op, cm, phase),
 		.deadline = deadline_in(op, DETAILS_MS) };
-	if (!(op->read.facts & NEEDS_OF_ROUNDS) || !session_can_inquire(op->ss))
+	bool has_reads = (op->read.facts & NEEDS_OF_ROUNDS) || cm->ops->effect == EFFECT_DELETES;
+
+	if (!session_can_inquire(op->ss))
 		op->read.step = READ_DONE;
-	else if (phase == PHASE_SELECT && (op->read.facts & NEED_OVERRIDES))
+	else if (has_reads && phase == PHASE_SELECT && (op->read.facts & NEED_OVERRIDES))
 		op->read.step = READ_CONFIGS;
 	else
-		request_round(op, 0);
+		begin_round(op);
 }
 
 static bool awaits_configs(const struct operate *op)
@@ -179,7 +189,7 @@ static bool advance_read(struct operate *op)
 	bool awaits_past = (read->facts & NEED_PAST) && session_reads_past(op->ss);
 
 	if (read->step == READ_CONFIGS && (!awaits_configs(op) || has_passed(op, read->deadline)))
-		request_round(op, 0);
+		begin_round(op);
 	if (read->step == READ_ROUND)
 		await_round(op);
 	if (read->step == READ_PAST && (!awaits_past || has_passed(op, read->deadline)))

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Records where a rescue cuts a log and which groups are beyond that, and a setting's default. */
+/*
+ * Records where a rescue cuts a log and which groups are beyond that, a setting's default, and what
+ * is needed to create a deleted topic again.
+ */
 #include "core/change/aftermath.h"
 
 #include <string.h>
@@ -72,6 +75,46 @@ static void put_log(struct record_item *out, const struct rescue_choice *rc,
 	out->n_lost = rc->option.lost > 0 ? rc->option.lost : -1;
 	out->down = down.n > 0 ? ids_text(down.v, down.n, ar) : NULL;
 	ids_fini(&down);
+}
+
+/* The lists of throttled replicas belong to a move, not to the topic, and can be very long. */
+static const char *overrides_of(const struct topic *tp, struct arena *ar)
+{
+	json_t *overrides = json_object();
+	SCOPED_STRBUF(text);
+
+	for (size_t i = 0; i < tp->config.n; i++) {
+		const struct kafka_setting *one = &tp->config.v[i];
+
+		if (!str_ends(one->key, ".throttled.replicas"))
+			json_put(overrides, one->key,
+				json_text(config_masked(one->key, one->value)));
+	}
+	json_write(&text, overrides);
+	json_decref(overrides);
+	return strbuf_to_arena(&text, ar);
+}
+
+void aftermath_put_topics(struct record *re, const struct cluster *cl, struct arena *ar)
+{
+	enum {
+		OVERRIDES_MAX_BYTES = 4 * 1024 * 1024
+	}; /* a quarter of the journal's longest line */
+	size_t n_bytes = 0;
+
+	if (re->phase != RECORD_INTENT || record_ops(re)->effect != EFFECT_DELETES)
+		return;
+	for (struct record_item *it = re->items; it < re->items + re->n_items; it++) {
+		const struct topic *tp = cluster_topic_find(cl, it->topic);
+
+		if (!tp)
+			continue;
+		it->replication_factor = tp->rf > 0 ? (size_t)tp->rf : 0;
+		if (!fact_is_known(&tp->config_fact) || n_bytes > OVERRIDES_MAX_BYTES)
+			continue;
+		it->overrides = overrides_of(tp, ar);
+		n_bytes += strlen(it->overrides);
+	}
 }
 
 void aftermath_put(struct record_item *out, const struct record *re, const struct command_item *it,

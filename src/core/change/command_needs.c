@@ -33,6 +33,8 @@ void command_need_owners(const struct command *cm, struct need_list *list)
 			topics[need.n_topics++] = cm->items[i].topic;
 	if (need.n_topics > 0)
 		need_add(list, need);
+	command_need_topics(
+		cm, (struct need){ .facts = NEED_OVERRIDES }, list); /* for the journal */
 	mem_free(&topics);
 }
 

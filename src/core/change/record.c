@@ -18,9 +18,9 @@ const char *const record_fields[] = { "v", "id", "at", "phase", "user", "pid", "
 	"cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern", "items",
 	"findings", "request", "way", "broker", "controller_epoch", "text", NULL };
 
-/* An EXTRA is a text, a LIST the text of a JSON array, and a COUNT a size_t. These are written only
- * if they are set. */
-enum member_type { TEXT, EXTRA, LIST, INT32, INT64, COUNT, OUTCOME, SEVERITY };
+/* An EXTRA is a text, a LIST the text of a JSON array, an OBJECT that of a JSON object, and a COUNT
+ * a size_t. These are written only if they are set. */
+enum member_type { TEXT, EXTRA, LIST, OBJECT, INT32, INT64, COUNT, OUTCOME, SEVERITY };
 
 struct record_member {
 	const char *key; /* NULL ends a table */
@@ -52,6 +52,8 @@ static const struct record_member item_members[] = {
 	{ "name", EXTRA, .offset = offsetof(struct record_item, name) },
 	{ "before", EXTRA, .offset = offsetof(struct record_item, before) },
 	{ "after", EXTRA, .offset = offsetof(struct record_item, after) },
+	{ "replication_factor", COUNT, .offset = offsetof(struct record_item, replication_factor) },
+	{ "overrides", OBJECT, .offset = offsetof(struct record_item, overrides) },
 	{ 0 },
 };
 
@@ -120,7 +122,7 @@ struct record *record_new(void)
 static void each_text_in(void *base, const struct record_member *m, void (*fn)(const char **))
 {
 	for (; m->key != NULL; m++)
-		if (m->type == TEXT || m->type == EXTRA || m->type == LIST)
+		if (m->type == TEXT || m->type == EXTRA || m->type == LIST || m->type == OBJECT)
 			fn((void *)((char *)base + m->offset));
 }
 
@@ -271,12 +273,12 @@ const char *record_outcome_name(int outcome)
 
 /* ---- writing ---- */
 
-static void put_list(json_t *obj, const char *key, const char *text)
+static void put_json(json_t *obj, const char *key, const char *text)
 {
-	json_t *list = text ? json_read(text, strlen(text), NULL) : NULL;
+	json_t *value = text ? json_read(text, strlen(text), NULL) : NULL;
 
-	if (list)
-		json_put(obj, key, list);
+	if (value)
+		json_put(obj, key, value);
 }
 
 static json_t *put_members(json_t *obj, const void *base, const struct record_member *m)
@@ -295,8 +297,8 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 			json_put(obj, m->key, json_text(severity_name(*(const enum severity *)at)));
 		} else if (m->type == OUTCOME) {
 			json_put(obj, m->key, json_text(record_outcome_name(*(const int *)at)));
-		} else if (m->type == LIST) {
-			put_list(obj, m->key, *(const char *const *)at);
+		} else if (m->type == LIST || m->type == OBJECT) {
+			put_json(obj, m->key, *(const char *const *)at);
 		} else if (m->type == TEXT || *(const char *const *)at != NULL) {
 			json_put(obj, m->key, json_text(*(const char *const *)at));
 		}
@@ -445,15 +447,18 @@ static enum severity severity_of(const char *name)
 	return sv;
 }
 
-static bool read_list(const json_t *obj, const char *key, const char **out, struct err *err)
+static bool read_json(
+	const json_t *obj, const struct record_member *m, const char **out, struct err *err)
 {
-	json_t *list = NULL;
+	json_t *value = NULL;
 	SCOPED_STRBUF(text);
 
-	if (!json_opt_arr(obj, key, &list, err))
+	if (m->type == LIST && !json_opt_arr(obj, m->key, &value, err))
 		return false;
-	if (list) {
-		json_write(&text, list);
+	if (m->type == OBJECT && !json_opt_obj(obj, m->key, &value, err))
+		return false;
+	if (value) {
+		json_write(&text, value);
 		*out = mem_strdup(text.s);
 	}
 	return true;
@@ -488,8 +493,8 @@ static bool read_members(
 			*(enum severity *)at = severity_of(name);
 		} else if (m->type == OUTCOME) {
 			ok = read_outcome(obj, at, err);
-		} else if (m->type == LIST) {
-			ok = read_list(obj, m->key, at, err);
+		} else if (m->type == LIST || m->type == OBJECT) {
+			ok = read_json(obj, m, at, err);
 		} else {
 			ok = json_opt_str(obj, m->key, at, err);
 			copy_text(at);

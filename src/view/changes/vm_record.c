@@ -194,6 +194,20 @@ static void push_open(struct view *vm, const struct record *in, const struct jou
 			push_item(vm, in, &in->items[i], "");
 }
 
+/* What is needed to create the deleted topics again. */
+static void push_settings(struct view *vm, const struct record *re)
+{
+	const char *label = "Settings";
+
+	for (const struct record_item *it = re->items; it < re->items + re->n_items; it++) {
+		if (it->replication_factor == 0)
+			continue;
+		page_printf(&vm->page, label, CELL_NORMAL, "%s: %s, replication factor %zu, overrides %s", it->topic,
+			str_counted(vm->page.text, (uint64_t)it->partitions, "partition"), it->replication_factor, it->overrides != NULL ? it->overrides : "unknown");
+		label = "";
+	}
+}
+
 static void push_first(struct view *vm, const struct record *re)
 {
 	const struct record *open = intents_find(vm->journal->open, re->id);
@@ -232,6 +246,9 @@ static void describe(struct view *vm)
 		else if (re->phase == RECORD_NOTE)
 			push_text(vm, "Note", arena_printf(vm->page.text, "%s: %s", moment(vm, re->at), or_unknown(re->text)));
 	}
+	for (size_t i = 0; i < jf->n; i++)
+		if (jf->records[i]->id == id)
+			push_settings(vm, jf->records[i]);
 }
 
 const struct view_type record_page = {
