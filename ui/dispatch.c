@@ -161,6 +161,8 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 
 	if (co->pr.kind == PROMPT_CONFIRM && console_change_key(co, ev))
 		return;
+	if (co->pr.kind == PROMPT_PATTERN && console_pattern_scroll(co, ev->key))
+		return;
 	re = console_prompt_edit(co, ev);
 
 	if (re == PROMPT_COMPLETE)
@@ -179,7 +181,7 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 	case PROMPT_CANCELLED:
 		if (co->pr.kind == PROMPT_FILTER)
 			console_filter_cancel(co);
-		previewer_free(&co->previewer);
+		console_pattern_close(co);
 		if (co->pr.kind == PROMPT_CONFIRM)
 			console_change_leave(co);
 		prompt_close(&co->pr, false);
@@ -198,9 +200,7 @@ static void console_wheel(struct console *co, const struct term_event *ev)
 
 	if (pane >= 0)
 		panes_choose(&co->st, pane);
-	struct screen *sc = screens_top(&co->st);
-
-	tablewin_move(&sc->tw, screen_table(sc), ev->key == KEYS_WHEEL_UP ? -CONSOLE_WHEEL_ROWS : CONSOLE_WHEEL_ROWS);
+	console_move(co, ev->key == KEYS_WHEEL_UP ? -CONSOLE_WHEEL_ROWS : CONSOLE_WHEEL_ROWS);
 }
 
 static void console_click(struct console *co, int x, int y)

@@ -18,7 +18,6 @@
 #include "ui/top_lines.h"
 #include "ui/terminal/layout.h"
 #include "ui/console/status.h"
-#include "view/topics/preview_text.h"
 #include "view/polled/polled_text.h"
 
 /* What is left beside a note for what is typed. */
@@ -94,23 +93,14 @@ static void frame_content(struct console *co, const struct layout *lo)
 	}
 }
 
-/* Over the last lines of the content, which stay where they are behind it. */
-static void frame_preview(const struct console *co, const struct layout *lo)
+static void frame_pattern_rule(const struct console *co, const struct layout *lo)
 {
-	struct preview_line lines[PREVIEW_LINES_MAX];
-	int n = lo->content_height / 2 < PREVIEW_LINES ? lo->content_height / 2 : PREVIEW_LINES, tall = lo->content_height / 4;
+	static const char text[] = " As in kafka-topics, the whole name must match. .* is any text, a,b is a or b ";
 
-	if (tall > n)
-		n = tall < PREVIEW_LINES_MAX ? tall : PREVIEW_LINES_MAX;
 	if (co->pr.kind != PROMPT_PATTERN)
 		return;
-	preview_text(&co->preview, (size_t)lo->width - 1, lines, (size_t)n);
-	for (int i = 0; i < n; i++) {
-		int y = lo->content + lo->content_height - n + i;
-
-		canvas_put(0, y, 1, STYLE_NORMAL, "");
-		canvas_put(1, y, lo->width - 1, canvas_style_of(lines[i].style), lines[i].text);
-	}
+	canvas_hline(0, lo->message - 1, lo->width, STYLE_RULE);
+	canvas_put(1, lo->message - 1, MIN(canvas_columns(text), lo->width - 1), STYLE_DIM, text);
 }
 
 /* The columns to sort by, each behind its letter, over the last lines of the content. */
@@ -260,6 +250,8 @@ static int frame_message_line(const struct console *co, const struct layout *lo)
 
 	if (!confirms)
 		return lo->message;
+	if (sc->view->text_below)
+		return MIN(sc->rect.y + sc->end_y, lo->message);
 	int page_end = sc->rect.y + sc->table_y + 1 + (int)screen_table(sc)->n_rows;
 	struct plan_footer footer = planner_footer(co);
 	int lines = footer.text.text ? paragraph_lines(lo->width, footer.height, footer.text.text) : 0;
@@ -284,7 +276,8 @@ static bool frame_place_panes(struct console *co)
 	if (lo.too_small)
 		return false;
 	int top = lo.title + (frame_banner(co, banner) && !frame_banner_covers_title(co));
-	int footer = frame_footer_lines(planner_footer(co), &lo) + planner_choice_lines(co, lo.content_height);
+	int footer = frame_footer_lines(planner_footer(co), &lo) + planner_choice_lines(co, lo.content_height) +
+		(co->pr.kind == PROMPT_PATTERN);
 	struct pane_room room = {
 		.progress = &work_list,
 		.terminal_height = lo.height,
@@ -315,7 +308,7 @@ void frame_paint(struct console *co)
 		frame_content(co, &lo);
 		lo.message = frame_message_line(co, &lo);
 		frame_footer(co, &lo);
-		frame_preview(co, &lo);
+		frame_pattern_rule(co, &lo);
 		frame_sort(co, &lo);
 		menu_paint(co, &lo);
 		frame_message(co, &lo);

@@ -110,4 +110,6 @@ libui_a_SOURCES = \
 	ui/views/screen.c \
 	ui/views/screen.h \
 	ui/views/tablewin.c \
-	ui/views/tablewin.h
+	ui/views/tablewin.h \
+	ui/views/text_below.c \
+	ui/views/text_below.h

@@ -86,7 +86,7 @@ struct options {
 	const char *expect_count, *expect_cluster; /* NULL: not given */
 	dur_ms watch_for;          /* 0: without end */
 	const char *topic_pattern;    /* NULL: all */
-	bool under_replicated, unavailable, under_min_isr, at_min_isr, with_overrides;
+	bool under_replicated, unavailable, under_min_isr, at_min_isr, with_overrides, without_groups;
 	bool exclude_internal, with_replicas;
 	struct thresholds thresholds; /* of status */
 	const char *dismissed_duty;   /* its kind; NULL: none */

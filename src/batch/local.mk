@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # One file per line, sorted.
 libbatch_a_SOURCES = \
+	include/batch/activity.h \
 	include/batch/batch.h \
 	include/batch/commands.def \
 	include/batch/configs.h \
@@ -16,6 +17,7 @@ libbatch_a_SOURCES = \
 	include/batch/usage.h \
 	include/batch/wait.h \
 	include/batch/watch.h \
+	src/batch/activity.c \
 	src/batch/asking.c \
 	src/batch/asking.h \
 	src/batch/batch.c \

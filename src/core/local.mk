@@ -111,6 +111,7 @@ libcore_a_SOURCES = \
 	include/core/rescue/offline.h \
 	include/core/reset/csv.h \
 	include/core/reset/target.h \
+	include/core/rounds/activity.h \
 	include/core/rounds/narrow.h \
 	include/core/rounds/round.h \
 	include/core/rounds/store.h \
@@ -400,6 +401,7 @@ libcore_a_SOURCES = \
 	src/core/rescue/offline.c \
 	src/core/reset/csv.c \
 	src/core/reset/target.c \
+	src/core/rounds/activity.c \
 	src/core/rounds/narrow.c \
 	src/core/rounds/round.c \
 	src/core/rounds/rounds_parts.h \

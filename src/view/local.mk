@@ -5,6 +5,7 @@ libview_a_SOURCES = \
 	include/view/brokers/whatif_text.h \
 	include/view/changes/appraisal_text.h \
 	include/view/changes/batch_command.h \
+	include/view/changes/confirm_table.h \
 	include/view/changes/finding_text.h \
 	include/view/changes/journal_views.h \
 	include/view/changes/vm_confirm.h \
@@ -15,6 +16,7 @@ libview_a_SOURCES = \
 	include/view/groups/group_text.h \
 	include/view/groups/peek_text.h \
 	include/view/incident/incident.h \
+	include/view/list/activity_fields.h \
 	include/view/list/advice.h \
 	include/view/list/cell.h \
 	include/view/list/condition.h \
@@ -62,7 +64,7 @@ libview_a_SOURCES = \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
 	include/view/topics/partition_fields.h \
-	include/view/topics/preview_text.h \
+	include/view/topics/preview_list.h \
 	include/view/topics/rescue_text.h \
 	include/view/zookeeper/session_text.h \
 	src/view/brokers/broker_config_list.c \
@@ -79,6 +81,7 @@ libview_a_SOURCES = \
 	src/view/brokers/whatif_text.c \
 	src/view/changes/appraisal_text.c \
 	src/view/changes/batch_command.c \
+	src/view/changes/confirm_table.c \
 	src/view/changes/finding_text.c \
 	src/view/changes/journal_list.c \
 	src/view/changes/journal_wording.c \
@@ -110,6 +113,7 @@ libview_a_SOURCES = \
 	src/view/incident/incident_parts.h \
 	src/view/incident/incident_timeline.c \
 	src/view/incident/periods.c \
+	src/view/list/activity_fields.c \
 	src/view/list/advice.c \
 	src/view/list/cell.c \
 	src/view/list/condition.c \
@@ -202,7 +206,7 @@ libview_a_SOURCES = \
 	src/view/topics/partition_fields.c \
 	src/view/topics/partition_list.c \
 	src/view/topics/partition_page.c \
-	src/view/topics/preview_text.c \
+	src/view/topics/preview_list.c \
 	src/view/topics/rescue_list.c \
 	src/view/topics/rescue_text.c \
 	src/view/topics/topic_head.c \

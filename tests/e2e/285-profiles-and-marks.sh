@@ -72,13 +72,14 @@ keys '*'
 typed 'payments.eu'
 ok 'what a pattern takes shows while it is typed' wait_text 'also matches `payments_eu`'
 make_topic paymentsXeu
-ok 'a topic that comes shows at once' wait_text -E '3 topics \('
+ok 'a topic that comes shows at once' wait_text 'Select 3 of'
 keys C-u
 typed '.*'
-ok 'internal and protected topics are named' wait_text -E 'D skips 1 internal \(__consumer_offsets\), 1 protected \(legacy.audit\)'
+ok 'an internal topic is named' wait_text -E '__consumer_offsets .* internal'
+ok '... and so is a protected one' screen_has -E 'legacy.audit .* protected'
 keys C-u
 typed 'payments.eu'
-wait_text -E '3 topics \('
+wait_text 'Select 3 of'
 keys Enter
 ok 'Enter selects them' wait_text -E '^ 3 topics selected: 4 partitions'
 keys Escape
@@ -98,7 +99,7 @@ keys 2
 ok 'after every key in every view it is there' wait_text 'payments_eu'
 keys U g '*'
 typed 'payments.*'
-wait_text -E '2 topics \('
+wait_text 'Select 2 of'
 keys Enter
 typed ':save-marks ~/set'
 keys Enter

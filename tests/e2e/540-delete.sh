@@ -93,7 +93,7 @@ wait_text 'live' && keys 2
 wait_text -E 'team\.a'
 keys '*'
 typed 'team\..*,__.*'
-ok 'internal topics are named' wait_text -E 'D skips 1 internal \(__consumer_offsets\)'
+ok 'internal topics are named' wait_text -E '__consumer_offsets .* internal'
 keys Enter
 wait_text -E '^ 5 topics selected'
 keys D
@@ -125,14 +125,14 @@ wait_text ' live ' && keys 2
 wait_text -E 'team\.a'
 keys '*'
 typed 'team\..*,__.*'
-ok 'internal topics are named' wait_text 'D skips 1 internal'
+ok 'internal topics are named' wait_text -E '__consumer_offsets .* internal'
 keys Enter
 wait_text -E '^ 5 topics selected'
 keys D
-ok 'the check says that two will wait, and for whom' wait_text -E "Broker $dead is down. The deletion will wait for the 3 replicas there \\(team.a and team.b\\)"
-ok '... and of the others nothing' screen_lacks -E 'replicas there .*team\.c'
+ok 'the check says that two will wait, and for whom' wait_text -E "Broker $dead is down. The deletion will wait for the 3 replicas there"
+is '... and the rows show which' "$(screen | sed -nE 's/^. (team[^ ]*) .*will wait.*/\1/p' | xargs)" 'team.a team.b'
 keys Enter
-ok 'then the effect' wait_text -E 'Together 6 of [0-9,]+ partitions'
+ok 'then the effect' wait_text -E ' 6 partitions \([0-9.]+ %\)'
 ok '... which names what is left out' wait_text 'Left out: __consumer_offsets: An internal topic'
 ok '... with the last word' wait_text "This can't be undone"
 wait_appraised

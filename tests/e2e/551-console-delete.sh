@@ -26,12 +26,12 @@ console_start --zookeeper "$KAFOPS_ZK" --operate
 wait_text '3/3 brokers' && wait_text 'live' && wait_text -E 'team\.b'
 keys '*'
 typed 'team\..*'
-ok 'what a pattern takes shows while it is typed' wait_text -E '^ *2 topics \(50.0 % of all\)'
+ok 'what a pattern takes shows while it is typed' wait_text 'Select 2 of 4 topics'
 keys Enter
 wait_text -E '^ 2 topics selected'
 keys D
 ok 'the effect on one screen' wait_text 'Delete 2 topics in '
-ok '... with its share' wait_text 'Together 3 of 94 partitions'
+ok '... with its share' wait_text '3 partitions (3.2 %)'
 # A new warning discards a typed answer. The check for writes warns if a broker doesn't know the new topics yet.
 wait_appraised
 answer 3

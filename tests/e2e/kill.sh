@@ -226,7 +226,7 @@ console_line() { printf '%q ' "$@"; }
 select_topics()
 {
     seen '[0-9] topics?, [0-9]+ partition|partitions? under-replicated' &&
-        send '*' && send -l "$prefix\\..*" && seen " $n_topics topics? \(.* of all\)" &&
+        send '*' && send -l "$prefix\\..*" && seen "Select $n_topics of " &&
         send Enter && seen "$n_topics topics? selected"
 }
 

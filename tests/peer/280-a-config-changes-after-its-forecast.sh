@@ -124,7 +124,7 @@ keys C-u && answer 1001
 wait_text 'Add 1,000 partitions'
 screen_has 'Type how many' || keys Enter
 answer 1,000
-ok 'a count can be typed as it is shown' screen_has 'to t0 in script  '
+ok 'a count can be typed as it is shown' screen_has -E 'to t0 in script$'
 
 placed() { answer_of '[.items[] | .error // .replicas]' add-partitions --topic "$1" --total "$2"; }
 is 'new partitions go to the emptiest broker, with even leaders' "$(placed t0 3)" '0 [[3,1],[2,3]]'

@@ -78,7 +78,7 @@ keys / && answer shop-totals-changelog
 keys D
 wait_text 'Kafka Streams application shop'
 ok 'the console shows the owner in red' is_red 'Kafka Streams application shop'
-ok '... and the age in the row' wait_text -E ' 1 +1 .* now'
+ok '... and the age in the row' wait_text -E 'changelog .* (now|[0-9]s ago) +Streams state'
 ok '... and says which readers it misses' screen_has "can't see readers"
 
 answer_of . configs --topic shop-totals-changelog --add-config cleanup.policy=delete >/dev/null

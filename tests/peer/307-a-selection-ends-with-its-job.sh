@@ -18,12 +18,12 @@ wait_text -E 'old\.b .*KiB'
 
 select_topics 'live.*' 2
 keys '*' 'old.*'
-ok 'the preview counts the topics that were selected before' wait_text '4 topics (2 selected before), 8 partitions'
-ok '... and names them' screen_has 'live.a live.b old.a old.b'
+ok 'the preview counts the topics that were selected before' wait_text -E 'Select 2 more, 4 topics in all .* 8 partitions'
+is '... and lists them' "$(screen | sed -nE 's/^([*+]) ([^ ]*).*/\1\2/p' | paste -sd' ')" '*live.a *live.b +old.a +old.b'
 keys C-u 'live.a'
-ok '... each once' wait_text '2 topics (1 selected before), 4 partitions'
+ok '... each once' wait_text -E 'Select 0 more, 2 topics in all .* 4 partitions'
 keys C-u nothing
-ok '... but not as matches' wait_text '0 topics match'
+ok '... but not as matches' wait_text 'No topic matches'
 keys Escape
 
 keys E && wait_text 'Elect 4 preferred leaders' && keys Escape

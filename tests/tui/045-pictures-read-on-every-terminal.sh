@@ -22,7 +22,7 @@ keys 2
 ok '... and squares in the strip' screen_has '■■x■■'
 keys :
 answer "write $scratch/topics.tsv"
-is 'an export has no strip' "$(awk 'NR == 1 { print $NF }' "$scratch/topics.tsv")" changed
+is 'an export has no strip' "$(head -n 1 "$scratch/topics.tsv" | grep -o 'changed.*' | xargs)" 'changed newest groups'
 ok 'an offline topic has no live replica in its worst ISR' grep -qP '^__consumer_offsets\t.*\t0/3\t' "$scratch/topics.tsv"
 
 screenshot() { python3 "$top_srcdir/scripts/screenshot" "$@"; }

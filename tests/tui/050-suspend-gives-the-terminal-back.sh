@@ -27,7 +27,7 @@ resize 100 30
 foreground
 ok "fg: the whole screen at the new size" golden suspended-100x30
 keys Down
-ok "keys work without Enter" wait_cursor __consumer_offsets
+ok "keys work without Enter" wait_cursor mail.outbound
 keys C-z
 ok "once more" wait_text "Stopped"
 ok "and the shell is back" poll shell_has_it
@@ -51,7 +51,7 @@ send "stty sane; clear; fg" Enter
 poll console_fits 80x24
 ok "fg after it: the whole screen at the new size" poll golden topics-unwell-80x24
 keys Down
-ok "keys work without Enter then, too" wait_cursor __consumer_offsets
+ok "keys work without Enter then, too" wait_cursor mail.outbound
 kill -STOP "$(job)"
 ok "kill -STOP once more" wait_text "Stopped"
 send "stty sane; printf '\\033[?1049l'; clear" Enter
@@ -76,7 +76,7 @@ ok "it is on its way to a stop" poll is_held_up "$p"
 kill -CONT "$p"
 terminal_thaw
 keys Down
-ok "continued before the stop, it does not stop" wait_cursor __consumer_offsets
+ok "continued before the stop, it does not stop" wait_cursor mail.outbound
 ok "and runs" poll state_is "$p" S
 keys q
 ok "to its end" poll shell_has_it
@@ -112,7 +112,7 @@ for i in $(seq 30); do
 	poll terminal_has alternate_on 1
 done
 keys Home Down
-ok "under a script: Ctrl-Z and fg thirty times, as fast as one is there for the other" wait_cursor __consumer_offsets
+ok "under a script: Ctrl-Z and fg thirty times, as fast as one is there for the other" wait_cursor mail.outbound
 keys q
 ok "under a script: the script goes on after it" wait_text "after it, status 0"
 done_testing

@@ -5,24 +5,24 @@
 console_start replay "$TRACES/cluster.trace" --at 13
 wait_text "broker 3 down"
 ok "the cursor starts at the top" wait_cursor tmp.load-test
-keys Down; ok "Down" wait_cursor __consumer_offsets
-keys j; ok "j" wait_cursor audit.log
-keys Up; ok "Up" wait_cursor __consumer_offsets
+keys Down; ok "Down" wait_cursor mail.outbound
+keys j; ok "j" wait_cursor web.clicks
+keys Up; ok "Up" wait_cursor mail.outbound
 keys k; ok "k" wait_cursor tmp.load-test
-keys G; ok "G" wait_cursor web.sessions
+keys G; ok "G" wait_cursor team12.clicks.v2
 keys g; ok "g" wait_cursor tmp.load-test
-keys End; ok "End" wait_cursor web.sessions
+keys End; ok "End" wait_cursor team12.clicks.v2
 keys Home; ok "Home" wait_cursor tmp.load-test
 # What terminfo does not have of them came as Esc and letters: A marks all, D deletes.
 csi() { local text; text=$(printf '\033%s' "$1" | od -An -tx1 -v); console_input 1 send-keys -H $text; }
-csi '[B'; ok "Down, as a terminal writes it that was not told otherwise" wait_cursor __consumer_offsets
-csi 'OB'; ok "... and the other way" wait_cursor audit.log
-csi '[1;5A'; ok "Up with Ctrl" wait_cursor __consumer_offsets
+csi '[B'; ok "Down, as a terminal writes it that was not told otherwise" wait_cursor mail.outbound
+csi 'OB'; ok "... and the other way" wait_cursor web.clicks
+csi '[1;5A'; ok "Up with Ctrl" wait_cursor mail.outbound
 csi '[A'; ok "Up" wait_cursor tmp.load-test
-csi '[D'; csi '[1;3D'; csi '[F'; ok "Left, Left with Alt and End delete nothing" wait_cursor web.sessions
+csi '[D'; csi '[1;3D'; csi '[F'; ok "Left, Left with Alt and End delete nothing" wait_cursor team12.clicks.v2
 csi '[1;2H'; ok "Home with Shift" wait_cursor tmp.load-test
 ok "... and nothing is marked" screen_lacks selected
-keys NPage; ok "PgDn" wait_cursor web.sessions
+keys NPage; ok "PgDn" wait_cursor team12.clicks.v2
 keys PPage; ok "PgUp" wait_cursor tmp.load-test
 
 keys 3; ok "3: brokers" wait_text "3 brokers: 2 up"
@@ -37,15 +37,15 @@ keys / ; keys o r p Tab; ok "Tab has the filter words of the view" wait_text "/o
 keys Escape; keys 2; wait_text "broker 3 down"
 keys F6; ok "F6: log dirs" wait_text "0 log dirs, 0 offline"
 keys q; wait_text "broker 3 down"
-keys j j Enter; ok "Enter opens" wait_text "audit.log   1 partition"
-keys Escape; ok "Esc goes back to the row" wait_cursor audit.log
+keys j j Enter; ok "Enter opens" wait_text "web.clicks   6 partitions"
+keys Escape; ok "Esc goes back to the row" wait_cursor web.clicks
 keys '?'; ok "? helps, with the keys of the view first" wait_text "select topics by a pattern"
 keys /; keys c l i p; ok "the help can be filtered" wait_text "OSC 52"
 keys Enter Escape; ok "Esc drops the filter first" wait_text "select topics by a pattern"
-keys Escape; ok "and then goes back" wait_cursor audit.log
+keys Escape; ok "and then goes back" wait_cursor web.clicks
 
 keys s t; ok "s and a letter sort by a column" wait_text "TOPIC↑"
-ok "and the cursor stays on its topic" wait_cursor audit.log
+ok "and the cursor stays on its topic" wait_cursor web.clicks
 keys S; ok "S turns it round" wait_text "TOPIC↓"
 keys s p; ok "by any" wait_text "PARTS↓"
 ok "biggest first" eval 'screen | sed -n "5,18s/^.. *[^ ]* *\([0-9]*\) .*/\1/p" | sort -crn && screen | sed -n 5p | grep -q " 6 "'
@@ -53,7 +53,7 @@ keys s Enter; keys S; ok "s Enter is the view's own order" wait_text "default or
 
 keys /; keys w e b; ok "the filter works as one types" wait_text "2 of 14 topics"
 keys Escape; ok "Esc takes it back" wait_text "broker 3 down"
-ok "and the cursor with it" wait_cursor audit.log
+ok "and the cursor with it" wait_cursor web.clicks
 keys /; keys u n d e r; keys Enter; ok "a state word filters" wait_text "13 of 14 topics"
 keys /; ok "the prompt has the filter" wait_text "/under"
 keys C-u; keys Up; ok "history" wait_text "/under"
@@ -79,8 +79,8 @@ keys P /; typed "web"; keys Enter; ok "a held picture takes a filter, and stays"
 ok "no letter of it was taken for a key" screen_has "tmp.load-test"
 keys P; ok "it shows when the picture goes on" wait_text "/web/ 2 of 14 topics"
 keys Escape; wait_text "broker 3 down"; keys g
-send -H 1b 5b 3c 30 3b; keys j; ok "a mouse report that is cut off holds nothing up" wait_cursor __consumer_offsets
-keys j; wait_cursor audit.log
+send -H 1b 5b 3c 30 3b; keys j; ok "a mouse report that is cut off holds nothing up" wait_cursor mail.outbound
+keys j; wait_cursor web.clicks
 keys : ; keys b r o Tab; ok "Tab completes" wait_text ":brokers"
 keys Enter; ok ":brokers" wait_text "3 brokers: 2 up"
 keys : ; typed "topic orders.e"; keys Tab Enter; ok ":topic NAME, completed" wait_text "orders.events   6 partitions"
@@ -108,18 +108,18 @@ keys w C-u; typed "$scratch/view.txt"; keys Enter; wait_text "Overwrite it?"
 keys y Enter; ok "a read-only file is not replaced" wait_text "can't write"
 keys w C-u; typed "/nonexistent/x"; keys Enter; ok "a file that can't be written is a message" wait_text "can't write"
 
-keys y; ok "y copies" wait_text "if the terminal allows it: audit.log"
-copied() { LC_ALL=C grep -qa "52;c;$(printf audit.log | base64)" "$pane/raw"; }
+keys y; ok "y copies" wait_text "if the terminal allows it: web.clicks"
+copied() { LC_ALL=C grep -qa "52;c;$(printf web.clicks | base64)" "$pane/raw"; }
 ok "by OSC 52" poll copied
 
 keys ']' ']'; ok "] goes on in the trace" wait_text "REPLAY 33s"
-ok "and the cursor stays on its topic" wait_cursor audit.log
+ok "and the cursor stays on its topic" wait_cursor web.clicks
 keys '['; ok "[ goes back" wait_text "REPLAY 23s"
-ok "there, too" wait_cursor audit.log
+ok "there, too" wait_cursor web.clicks
 keys P; ok "P holds the picture still" wait_text "PAUSED"
 keys ']' ']'; ok "the clock goes on" wait_text "03:00:43"
 ok "nor what is deleting" screen_lacks "deleting"
-keys Down; ok "one can still move" wait_cursor inventory.stock-levels
+keys Down; ok "one can still move" wait_cursor web.sessions
 keys P; ok "P lets it go on" wait_gone "PAUSED"
 ok "with what came meanwhile" wait_text "deleting"
 keys Right; ok "Right needs no more than a key" wait_text "14 topics"

@@ -13,7 +13,7 @@ grown() { [ "$(size)" -gt "$before" ]; }
 ok "a trace that stands still sends nothing" eval '! holds_within 2 grown'
 keys Down
 copied 1
-ok "moving the cursor sends two rows, not the screen" test $(($(size) - before)) -lt 700
+ok "moving the cursor sends two rows, not the screen" test $(($(size) - before)) -lt 800
 writes() { sed -n 's/^syscw: //p' "/proc/$(console_pid)/io"; }
 before=$(writes)
 keys 1

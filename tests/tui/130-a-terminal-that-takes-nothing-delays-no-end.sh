@@ -42,7 +42,7 @@ terminal_thaw
 ok "... and then gets the newest screen" wait_text 'rows written to'
 ok "... and none of the screens before it" eval '! tail -c "+$before" "$pane/raw" | grep -qa "log dirs"'
 keys C-s Down
-ok "Ctrl-S freezes nothing" cursor_is __consumer_offsets
+ok "Ctrl-S freezes nothing" cursor_is mail.outbound
 send C-c
 ok "Ctrl-C ends it" ended_with 130
 ok "and the terminal's modes are as before" modes_back

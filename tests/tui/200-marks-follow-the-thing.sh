@@ -146,7 +146,7 @@ ok 'the rest stays' wait_marks 'team12.clicks.v2'
 # ---- by a pattern ----
 begin_at 5 --cluster prod-eu
 keys '*'
-ok 'the prompt says how a pattern is read' wait_text 'Read as in kafka-topics --topic: the whole name'
+ok 'the prompt says how a pattern is read' wait_text 'As in kafka-topics, the whole name must match'
 typed 'team12\..*'
 ok 'what it takes shows while it is typed' golden pattern-80x24
 ok 'nothing is marked yet' are_marked ''
@@ -155,7 +155,7 @@ ok 'Esc leaves all as it was' wait_gone 'select by pattern'
 ok '... without a mark' are_marked ''
 keys '*'
 typed 'team12\..*,__.*'
-wait_text 'D skips 1 internal'
+wait_text -E '__consumer_offsets .* internal'
 keys Enter
 ok 'Enter marks the matches' wait_marks '__audit __consumer_offsets team12.clicks.v1 team12.clicks.v2 team12.gold'
 ok '... and says which' wait_text '5 topics selected: 15 partitions'
@@ -165,7 +165,7 @@ keys Space
 ok 'an unselected topic leaves that list' screen_has '/selected/ 4 of '
 keys U
 ok 'without a selection, all topics are back' screen_lacks /selected/
-keys '*' && typed team12.gold && wait_text '1 topic (' && keys Enter i
+keys '*' && typed team12.gold && wait_text 'Select 1 of' && keys Enter i
 ok 'i after a pattern selects all other topics' screen_has -E '[0-9]{2} topics selected'
 keys U '*'
 typed 'payments.eu'
@@ -191,7 +191,7 @@ keys Escape
 resize 40 10
 keys '*'
 typed 'web.*'
-ok 'there is room on the smallest screen' wait_text '2 topics ('
+ok 'there is room on the smallest screen' wait_text 'Select 2 of'
 keys Enter
 ok '... and it marks' wait_text '2 topics selected'
 resize 80 24

@@ -10,7 +10,7 @@ begin_at() {
 	wait_text REPLAY
 }
 last_has() { screen | tail -1 | grep -qF -- "$1"; }
-mark() { keys '*'; typed "$1"; wait_text 'of all)' && keys Enter; wait_message ' selected: '; }
+mark() { keys '*'; typed "$1"; keys Enter; wait_message ' selected: '; }
 # was_drawn TEXT: also if the replay has changed the screen since.
 was_drawn() { sed 's/\x1b\[[0-9;]*m\x0f*//g' "$pane/raw" | grep -qaF -- "$1"; }
 no_journal() { ! [ -e "$scratch/.local/state/kafops/journal" ]; }
@@ -122,7 +122,7 @@ ok '... for good' wait_cursor audit.log
 mark '(?!__c).*'
 keys D
 wait_text 'Delete 17 topics'
-ok 'a long list stands below what must be read' golden confirm-many-80x24
+ok 'a long list leaves room for what must be read' golden confirm-many-80x24
 keys Escape
 wait_message '17 topics selected'
 keys Escape A D

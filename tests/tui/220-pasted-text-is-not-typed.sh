@@ -53,7 +53,7 @@ ok 'what does not fit is not taken in part' wait_message 'not pasted: too long'
 ok '... nothing of it' message_has '/a '
 keys C-u Enter '*'
 pasted $'team12\\..*\n'
-ok 'in a pattern, too' wait_text 'kafka-topics --topic: team12\..*'
+ok 'in a pattern, too' wait_text 'select by pattern: team12\..*'
 keys Escape :
 pasted $'topic orders.events\n'
 ok 'a command waits for its Enter' line_is ':topic orders.events'

@@ -171,7 +171,7 @@ sed "s/team12\.clicks\.v1/$long.eu-west-1.compacted.for-the-pipeline/g; s/team12
 	"$TRACES/cluster.trace" >"$scratch/long.trace"
 console_start replay "$scratch/long.trace" --at 13
 wait_text web.sessions
-differ() { [ "$(screen | sed -n 's/^[> ] \(team12[^ ]*\)  *[0-9].*/\1/p' | sort -u | wc -l)" = 2 ] || { show_state; return 1; }; }
+differ() { [ "$(screen | sed -n 's/^[> ] \(team12[^ ]*\) .*/\1/p' | sort -u | wc -l)" = 2 ] || { show_state; return 1; }; }
 ok 'two long names stay different in the topics' differ
 ok 'they leave no room for SIZE' screen_lacks SIZE
 ok '... until it is the sort column' order_is i 'OFFL     SIZE'
@@ -184,7 +184,7 @@ wait_text web.sessions
 ok 'the cursor row is reversed' eval 'painted "> tmp.load-test" | grep -q "7m"'
 ok 'degraded is yellow' eval 'painted "  audit.log" | grep -q "38;5;136m"'
 ok '... and not red' eval '! painted "  audit.log" | grep -q "31m"'
-keys Down Down; wait_cursor audit.log
+keys Down Down; wait_cursor web.clicks
 ok 'offline is red' eval 'painted tmp.load-test | grep -q "31moffline"'
 console_start MALLOC_PERTURB_=65 replay "$TRACES/disks.trace" --at 8
 wait_text web.clicks

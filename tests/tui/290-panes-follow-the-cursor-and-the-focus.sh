@@ -11,25 +11,25 @@ details_are() { screen_has -E "(┬|^)─ $1"; }
 console_start 220x50 replay "$TRACES/cluster.trace" --at 13
 ok 'the first topic has its details' details_are tmp.load-test
 keys Down
-ok 'the details follow the cursor' details_are __consumer_offsets
+ok 'the details follow the cursor' details_are mail.outbound
 keys Down Down Tab Down
-ok 'after Tab, keys move in the details, also if they come at once' screen_has -E '│> +1 '
-ok '... which are those of the row that was reached' details_are inventory.stock-levels
+ok 'after Tab, keys move in the details, also if they come at once' screen_has -E '│> +2 '
+ok '... which are those of the row that was reached' details_are web.sessions
 typed ':sort leader' && keys Enter
 ok 'the details have their own order' screen_has -E '│.*LEADER[↑↓]'
 keys / under
 resize 80 24
-ok 'a prompt keeps its pane in a small terminal' screen_has -E '^─ /under/ inventory'
+ok 'a prompt keeps its pane in a small terminal' screen_has -E '^─ /under/ web.sessions'
 resize 20 5
 resize 220 50
 keys Enter
-ok '... and filters only that pane' screen_has -E '^─ [^/].*┬─ /under/ inventory'
+ok '... and filters only that pane' screen_has -E '^─ [^/].*┬─ /under/ web.sessions'
 keys Escape Escape Up
-ok 'Esc clears the filter, and then returns to the list' details_are audit.log
+ok 'Esc clears the filter, and then returns to the list' details_are web.clicks
 keys Tab P Tab ']' ']' ']'
-ok 'a paused pane says so' details_are 'PAUSED audit.log'
+ok 'a paused pane says so' details_are 'PAUSED web.clicks'
 ok '... and stands while the list goes on' screen_has -E '│.* under '
-ok '... where the topic is in sync again' screen_has -E '^> audit.log [^│]* ok '
+ok '... where the topic is in sync again' screen_has -E '^> web.clicks [^│]* ok '
 keys Tab P Tab '|'
 ok '| hides the panes' screen_lacks '│'
 keys '|' ']' ']' ']'

@@ -144,7 +144,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_partition_list.c \
 	tests/unit/view/test_plan_form.c \
 	tests/unit/view/test_plan_rows.c \
-	tests/unit/view/test_preview_text.c \
+	tests/unit/view/test_preview_list.c \
 	tests/unit/view/test_query.c \
 	tests/unit/view/test_run_report.c \
 	tests/unit/view/test_selection.c \

@@ -161,6 +161,7 @@ void console_look_back(struct console *co, bool is_start); /* at the start, and 
 void console_filter(struct console *co, const char *text);
 void console_filter_live(struct console *co);
 void console_filter_open(struct console *co, const char *typed); /* asks if `typed` is "" */
+void console_filter_propose(struct console *co, const char *text); /* asks, with `text` as the answer so far */
 void console_filter_cancel(struct console *co);
 void console_sort_by(struct console *co, int col);
 void console_sort(struct console *co, const char *name); /* asks for the column if `name` is "" */
@@ -278,6 +279,8 @@ void console_pattern_open(struct console *co);
 void console_pattern_live(struct console *co);
 /* True: it is done, and the prompt may close. */
 bool console_pattern_accept(struct console *co);
+void console_pattern_close(struct console *co); /* does nothing unless a pattern is being typed */
+bool console_pattern_scroll(struct console *co, int32_t key); /* false: the key is for the prompt */
 void console_pattern_update(struct console *co, const struct changes *ch);
 
 /* console_change.c: changes of the cluster, through app/session/operate */

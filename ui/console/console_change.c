@@ -25,8 +25,8 @@ static void console_change_page(struct console *co)
 	if (!console_is_confirming(co) &&
 		!screens_pop_to(&co->st, &scr_confirm, session_now(co->ss)))
 		screens_push(&co->st, &scr_confirm, NULL, session_now(co->ss));
-	screens_top(&co->st)->tw.has_cursor = change_can_deselect(co->world.op.change);
 	tablewin_reset(&screens_top(&co->st)->tw);
+	tablewin_reset(&screens_top(&co->st)->text_tw);
 	screen_requery(screens_top(&co->st), session_now(co->ss));
 	co->dirty = true;
 }
@@ -266,7 +266,7 @@ void console_change_toggle(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (!gate_toggle(co->world.op.gate, tablewin_key(&sc->tw, screen_table(sc))))
+	if (!gate_toggle(co->world.op.gate, screen_key(sc)))
 		return;
 	screen_requery(sc, session_now(co->ss));
 	co->dirty = true;

@@ -51,7 +51,7 @@ const char *console_filter_obstacle(const struct console *co)
 	const struct view_type *type = screens_top(&co->st)->type;
 	bool filters_itself = type == &goal_page || type == &job_page || type == &overview_page || type->where == IN_HELP;
 
-	if (!type->fields && !filters_itself)
+	if ((!type->fields && !filters_itself) || type->where == IN_CONFIRM)
 		return "This page has no filter.";
 	return NULL;
 }
@@ -69,6 +69,13 @@ void console_filter_open(struct console *co, const char *typed)
 	prompt_open(&co->pr, PROMPT_FILTER, "");
 	if (sc->frozen)
 		prompt_note(&co->pr, "paused: press P to see the result");
+}
+
+void console_filter_propose(struct console *co, const char *text)
+{
+	console_filter_open(co, "");
+	lineedit_set(&co->pr.le, text);
+	console_filter_live(co);
 }
 
 void console_filter_cancel(struct console *co)

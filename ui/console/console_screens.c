@@ -73,21 +73,17 @@ struct screen *console_show(struct console *co, const struct view_type *type)
 
 void console_move(struct console *co, long rows)
 {
-	struct screen *sc = screens_top(&co->st);
-
-	tablewin_move(&sc->tw, screen_table(sc), rows);
+	screen_move(screens_top(&co->st), rows);
 }
 
 void console_move_pages(struct console *co, long pages)
 {
-	long shown = (long)screens_top(&co->st)->tw.page;
-
-	console_move(co, pages * (shown > 1 ? shown - 1 : 1));
+	screen_move_pages(screens_top(&co->st), pages);
 }
 
 void console_move_to_end(struct console *co, int direction)
 {
-	console_move(co, direction * (long)screen_table(screens_top(&co->st))->n_rows);
+	console_move(co, direction * (long)INT32_MAX);
 }
 
 const char *console_pane_obstacle(const struct console *co)

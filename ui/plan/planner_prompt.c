@@ -248,16 +248,6 @@ static void add_goal_findings(const struct console *co, struct plan_footer *foot
 	footer->height += severity == SEVERITY_ERROR ? count_lines(co, first.text) : 1;
 }
 
-/* The last warning stays above the question, however long the page is. */
-static struct plan_footer confirmation_footer(const struct console *co)
-{
-	const char *warning = co->world.op.change->findings.words.warning;
-	struct plan_footer footer = { .text = cell_of(CELL_WRONG, warning) };
-
-	footer.height = count_lines(co, warning);
-	return footer;
-}
-
 struct plan_footer planner_footer(const struct console *co)
 {
 	const struct form_field *field = console_field(co);
@@ -267,8 +257,6 @@ struct plan_footer planner_footer(const struct console *co)
 		return (struct plan_footer){ 0 };
 	if (co->pr.kind == PROMPT_QUESTION)
 		return question_footer(co);
-	if (co->pr.kind == PROMPT_CONFIRM)
-		return confirmation_footer(co);
 	switch (screens_top(&co->st)->type->where) {
 	case IN_PLAN:
 		return form_footer(co);

@@ -10,6 +10,7 @@
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/paragraph.h"
 #include "ui/views/panes.h"
+#include "ui/views/text_below.h"
 #include "view/list/form.h"
 
 /* In a pane of WRAP_HEIGHT lines, a head line may take HEAD_LINES. The table keeps TABLE_MIN. */
@@ -205,25 +206,22 @@ static void paint_head(const struct painter *pa, const struct screen *sc, struct
 }
 
 /* The lines for the whole name of the cursor's row. Their number is the same for all rows. */
-static struct rect take_name_lines(
-	const struct painter *pa, const struct screen *sc, size_t col, struct rect *body)
+static int count_name_lines(
+	const struct painter *pa, const struct screen *sc, size_t col, int body_height)
 {
 	const struct table *tb = screen_table(sc);
-	struct rect name = { .x = NAME_INDENT, .width = sc->rect.width - NAME_INDENT };
+	int width = sc->rect.width - NAME_INDENT;
 
-	if (col == tb->n_cols || tb->n_rows == 0 || sc != screens_top(pa->st) || name.width <= 0)
-		return name;
+	if (col == tb->n_cols || tb->n_rows == 0 || sc != screens_top(pa->st) || width <= 0)
+		return 0;
 	const struct screen *details = sc->type->has_details && sc == screens_main(pa->st)
 		? panes_shown(pa->st, PANE_SECOND)
 		: NULL;
 
 	if (details && (sc->type->where & (IN_TOPICS | IN_DELETIONS)) &&
 		details->rect.width >= tb->cols[col].widest + TITLE_MARGIN)
-		return name; /* their title has it */
-	name.height = MIN((tb->cols[col].widest - 1) / name.width + 1, body->height / NAME_SHARE);
-	body->height -= name.height;
-	name.y = body->y + body->height;
-	return name;
+		return 0; /* their title has it */
+	return MIN((tb->cols[col].widest - 1) / width + 1, body_height / NAME_SHARE);
 }
 
 /* The bytes of a name's first line. It ends after a separator, if the other lines hold the rest. */
@@ -300,8 +298,14 @@ static void paint_pane(const struct painter *pa, struct screen *sc)
 	sc->tw.is_roomy = is_roomy(pa) && !sc->type->is_dense;
 	size_t columns;
 	size_t cut_column = tablewin_cut_column(&sc->tw, screen_table(sc), rect.width, &columns);
-	struct rect name = take_name_lines(pa, sc, cut_column, &body);
+	struct rect name = { .x = NAME_INDENT,
+		.width = rect.width - NAME_INDENT,
+		.height = count_name_lines(pa, sc, cut_column, body.height) };
 
+	if (sc->view->text_below)
+		text_below_paint(sc, &name.height, &body, pa->ar);
+	body.height -= name.height;
+	name.y = body.y + body.height;
 	paint_empty(screen_table(sc), body);
 	paint_table(pa, sc, body);
 	canvas_clip(rect.x, rect.y, rect.width, rect.height);

@@ -121,6 +121,37 @@ void screen_requery(struct screen *sc, wall_ms now)
 	tablewin_sync(&sc->tw, screen_table(sc), sc->tw.page);
 }
 
+/* NULL: the view has no text below its list. */
+static const struct table *lines_below(const struct screen *sc)
+{
+	return sc->view->text_below ? sc->view->text_below->lines : NULL;
+}
+
+void screen_move(struct screen *sc, long rows)
+{
+	if (lines_below(sc) && screen_table(sc)->n_rows == 0)
+		tablewin_move(&sc->text_tw, lines_below(sc), rows);
+	else
+		tablewin_move(&sc->tw, screen_table(sc), rows);
+}
+
+static void move_pages(struct tablewin *tw, const struct table *tb, long pages)
+{
+	long shown = (long)tw->page;
+
+	tablewin_move(tw, tb, pages * (shown > 1 ? shown - 1 : 1));
+}
+
+void screen_move_pages(struct screen *sc, long pages)
+{
+	size_t top = sc->text_tw.top;
+
+	if (lines_below(sc))
+		move_pages(&sc->text_tw, lines_below(sc), pages);
+	if (sc->text_tw.top == top)
+		move_pages(&sc->tw, screen_table(sc), pages);
+}
+
 /* ---- the stack ------------------------------------------------------------------- */
 
 void screens_fini(struct screens *st)

@@ -40,6 +40,8 @@ struct screen {
 	struct pane_lines lines; /* that it wants; they stay while it is paused */
 	unsigned selection_jobs; /* the bits of enum selection_job that its selected rows were given to */
 	int table_y;             /* the line of the column titles in `rect`, as last painted */
+	struct tablewin text_tw; /* of view->text_below */
+	int end_y;               /* the line in `rect` after that text, as last painted */
 
 	/* Only in a screen of the stack. */
 	struct screen *panes[PANES_MAX]; /* PANE_MAIN is the screen itself, unless its grid replaces it */
@@ -95,6 +97,10 @@ size_t screen_head(const struct screen *sc, struct cell *lines);
 const char *screen_legend(const struct screen *sc);
 /* The key of the row under the cursor, in a page too; "" if there is none. */
 const char *screen_key(const struct screen *sc);
+/* Moves the cursor, or scrolls the text below a list without rows. */
+void screen_move(struct screen *sc, long rows);
+/* The text below a list scrolls first, as far as it can. */
+void screen_move_pages(struct screen *sc, long pages);
 /* Applies the query at once, outside the turn of the frame. */
 void screen_requery(struct screen *sc, wall_ms now);
 

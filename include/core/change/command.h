@@ -151,7 +151,6 @@ struct command_ops {
 	const char *done_long;    /* "queued for deletion"; optional */
 	const char *afterwards;   /* advice after the result, in the console; optional */
 	const char *undo_subject; /* for an undo by key: "reset of this group" */
-	uint8_t detail_columns;   /* that the page keeps for an item's `detail`; 0: 16 */
 	const char *summary[3];   /* by enum outcome_code, in place of the number of items */
 
 	/* Optional. Why the console doesn't offer the command, or NULL. Called for each frame. */

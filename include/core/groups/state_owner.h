@@ -11,7 +11,8 @@
 struct state_owner {
 	const char *name;   /* "Kafka Streams application billing"; NULL: kafops sees no owner */
 	const char *reason; /* a clause */
-	const char *loss;   /* a sentence: what happens without the records */
+	const char *harm;   /* what happens without the records: "can fail or lose its work" */
+	const char *label;  /* for a row: "Streams state" */
 	bool needs_one_partition, needs_compaction;
 	const struct consumer_group *streams_group; /* NULL: unknown, or another program */
 };
@@ -21,6 +22,8 @@ struct state_owner state_owner_of(
 	const struct cluster *cl, const struct topic *tp, struct arena *ar);
 /* The groups and the config are worth reading, because they can show an owner of this topic. */
 bool name_suggests_state(const char *topic);
+/* The same, but also for a topic whose config alone can show an owner. */
+bool topic_may_have_owner(const struct topic *tp);
 /* KNOW_UNKNOWN: the topic's config isn't read. */
 enum know topic_compaction(const struct cluster *cl, const struct topic *tp);
 

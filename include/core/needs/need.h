@@ -41,7 +41,8 @@ enum {
 	NEED_VALIDATION = 1 << 16,     /* Kafka checks `edits`; only with --operate */
 	NEED_NEWCOMERS = 1 << 20,      /* the offsets that show what `newcomers` would delete */
 	NEED_NEWEST_RECORDS = 1 << 18, /* of `topics`, until `deadline`; with NEED_OFFSETS */
-	NEED_FILLING = 1 << 21, /* what expires soon in the log dirs that are short of room */
+	NEED_FILLING = 1 << 21,  /* what expires soon in the log dirs that are short of room */
+	NEED_ACTIVITY = 1 << 22, /* of `topics`, or else of all: see core/rounds/activity.h */
 	/* These two only say what a narrow round (core/rounds/narrow.h) must not leave out. */
 	NEED_SIZES = 1 << 17,       /* of `topics` and `brokers`; limits NEED_RATES to these */
 	NEED_CURRENT_LAG = 1 << 19, /* of the readers of `topics` */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What a topic pattern would mark, looked up while it is being typed: how many match, their names in part, what they hold, and what
+ * What a topic pattern would mark, looked up while it is being typed: which topics match, what they hold, and what
  * is struck out and why (core/select/choice).
  *
  * Names and what they hold are kept side by side, so that a look costs little more than the matches: 100,000 names
@@ -24,34 +24,29 @@ struct policy;
 struct previewer;
 struct strbuf;
 
-enum { PREVIEW_FIRST = 32, PREVIEW_LAST = 8, PREVIEW_STEMS = 24, PREVIEW_HINT_MAX = 1024, PREVIEW_PREPARED_MAX = 512 };
+enum { PREVIEW_HINT_MAX = 1024 };
 
-/* Names that would be marked, and have their first `len` bytes in common: up to the first separator behind what all names have, else all but a number at the end. */
-struct preview_stem {
-	const char *first, *last; /* of them; borrowed as preview.first is */
-	size_t len, n;
+/* What the pattern means for one topic. */
+enum preview_role {
+	PREVIEW_NONE,
+	PREVIEW_NEW,      /* Enter selects it */
+	PREVIEW_SELECTED, /* it was selected before, and may match too */
+	PREVIEW_UNREAD    /* it matches, but can't be selected yet */
 };
 
 struct preview {
-	const struct cluster *cl;
+	uint64_t version;           /* rises with each look */
+	const uint8_t *roles;       /* [n_topics] enum preview_role, as the cluster's topics; borrowed until the next update */
 	bool is_empty;              /* nothing has been typed */
 	bool is_bad;                /* no pattern: `err` says where and why */
 	bool is_too_complex;        /* cut off at a name that is too much for it: `err` names it */
 	bool is_late;               /* cut off by the clock: the counts are of the first n_looked names */
 	struct err err;
-	char prepared[PREVIEW_PREPARED_MAX]; /* what is matched (core/pattern/pattern); "" where it is longer, or bad */
 	size_t n_topics, n_looked;  /* names there are; looked at */
 	size_t n_match;             /* names that match, struck out or not */
-	struct choice_totals takes; /* the selection after Enter: the matches, and what was selected before. Empty without a match */
-	size_t n_before;            /* of `takes`: selected before, and no match */
+	struct choice_totals takes; /* the selection after Enter: the matches, and what was selected before */
+	size_t n_new;               /* of `takes`: not selected before */
 	struct choice_tally struck; /* those that a deletion leaves out */
-	const char *first[PREVIEW_FIRST]; /* of those that would be marked; borrowed until the next update */
-	size_t n_first;
-	const char *last[PREVIEW_LAST]; /* of a whole look: the last of those that are not among `first`, by name */
-	size_t n_last;
-	struct preview_stem stems[PREVIEW_STEMS]; /* of a whole look: those of fewest names first; none where there is but one, or too many */
-	size_t n_stems;
-	size_t cluster_partitions;  /* of all topics */
 	char hint[PREVIEW_HINT_MAX]; /* one sentence: a name that takes more as a pattern, a pattern that needs ".*", a "*" that was meant as ".*"; "" none */
 };
 

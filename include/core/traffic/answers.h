@@ -14,6 +14,9 @@ struct topic_logs {
 	struct identity identity;
 	struct partition_log **v; /* sorted */
 	size_t n;
+	/* The groups that have a partition of the topic, as of the last full round. */
+	size_t n_readers;
+	const struct consumer_group *first_reader;
 };
 
 static inline int64_t larger(int64_t a, int64_t b)

@@ -120,6 +120,8 @@ struct traffic {
 	bool cannot_search;                 /* that failure will last */
 	enum know sees_groups, sees_topics; /* KNOW_ABSENT: the login may not describe all */
 	bool is_loading;                    /* a coordinator loads or moves, so retry */
+	bool has_all_readers;               /* the last full round has read every group */
+	struct activities *activities;      /* core/rounds/activity.h */
 
 	/* Of the last round, and of the present one. NULL: it has none. */
 	struct offline_survey *offline, *next_offline;

@@ -24,6 +24,7 @@ struct world_facts {
 
 	/* The console adds what the operator is preparing. */
 	const struct choice *marks;
+	const struct preview *preview; /* of the pattern that is being typed */
 	const struct peek *peek;
 	const struct plan_form *form;
 	const struct run_form *run_form;

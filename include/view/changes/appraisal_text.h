@@ -13,16 +13,15 @@
 #include "base/units.h"
 
 struct appraisal;
-struct arena;
+struct command;
 struct finding;
-struct newest_record;
 struct strbuf;
 
 /* True: it is a warning. `now` is on the clock of writes_again; `n_topics` are to be deleted. `out` is appended to. */
 bool appraisal_text_writes(const struct appraisal *ap, size_t n_topics, mono_ms now, struct strbuf *out);
 bool appraisal_text_groups(const struct appraisal *ap, size_t n_topics, struct strbuf *out);
-/* For a topic's row: "400d ago", "now", "none" or "unknown". */
-const char *newest_record_text(const struct newest_record *newest, struct arena *ar);
+/* A topic has an old date, which is no proof that nothing writes to it. NULL: none has. */
+const char *appraisal_text_dates(const struct command *cm);
 /* The lines say what it says. */
 bool appraisal_text_covers(const struct appraisal *ap, const struct finding *fi);
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Filter words with a value: leader:2, broker:3, rack:a and size>1G.
+ * Filter words with a value: leader:2, broker:3, rack:a, size>1G and newest>90d.
  *
  * A list offers one with a row in its table of fields, made by a macro below. A getter for brokers
  * returns VALUE_IDS, with `is_bound` if there may be more. A list with broker: also has rack:.
+ * A getter for newest> returns milliseconds, as VALUE_NUMBER.
  */
 #ifndef VIEW_LIST_CONDITION_H
 #define VIEW_LIST_CONDITION_H
@@ -15,6 +16,7 @@
 #define LEADER_CONDITION(get) { get, .word = "leader:", "leader:2 has a partition that broker 2 leads" }
 #define BROKER_CONDITION(get) { get, .word = "broker:", "broker:3,4 is on broker 3 or 4, or has a replica there" }
 #define SIZE_CONDITION(get) { get, .word = "size>", "size>1G is larger than 1 GiB; also <, >= and <=" }
+#define NEWEST_CONDITION(get) { get, .word = "newest>", "newest>90d has only records that are dated over 90 days ago" }
 /* clang-format on */
 #define RACK_HELP "rack:a is like broker: with all brokers in rack a"
 
@@ -29,7 +31,7 @@ struct value condition_get_broker(const struct item *it); /* it->br */
 struct condition {
 	const struct field *field;     /* NULL: the list lacks it, or the value is bad */
 	struct ids brokers, unsure;    /* `unsure`: their rack is unknown */
-	int64_t least, most;           /* bytes */
+	int64_t least, most;           /* bytes or milliseconds */
 	struct pattern *pattern;       /* of a regular expression */
 	char problem[TABLE_TITLE_MAX]; /* why it may match nothing; "" if there is no such reason */
 };

@@ -32,7 +32,7 @@ enum { QUERY_TEXT_MAX = 256, QUERY_WORDS_MAX = 16 };
 
 #define QUERY_SIGNS ":=<>"
 #define QUERY_REGEX_SIGNS "\\^$*+?|()[]{}" /* no topic name has these */
-enum query_field { QUERY_PLAIN, QUERY_LEADER, QUERY_BROKER, QUERY_RACK, QUERY_SIZE };
+enum query_field { QUERY_PLAIN, QUERY_LEADER, QUERY_BROKER, QUERY_RACK, QUERY_SIZE, QUERY_NEWEST };
 
 struct query_word {
 	bool negated;

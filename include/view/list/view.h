@@ -52,6 +52,14 @@ struct row_place {
 	struct value size; /* VALUE_BYTES if it is known */
 };
 
+/* The text below a list. */
+struct view_text {
+	const struct table *lines; /* may be NULL */
+	size_t n_vital;            /* the first lines, which get their room before the list does */
+	struct cell closing;       /* always stays in sight; its text may be NULL */
+	const char *noun;          /* of the list's rows, to count those that are hidden */
+};
+
 enum { VIEW_SIGNS_MAX = 8 };
 
 struct view {
@@ -84,6 +92,8 @@ struct view {
 	size_t n_head;
 	struct cell foot[VIEW_FOOT_MAX]; /* the lines below the table */
 	size_t n_foot;
+	/* A text that follows the last row, and scrolls by itself. NULL if there is none. */
+	const struct view_text *text_below;
 	const char *explained[VIEW_SIGNS_MAX]; /* the entries of the legend */
 	size_t n_explained;
 	const char *legend; /* explains the signs in the table; NULL if there are none */
@@ -182,6 +192,8 @@ struct view_type {
 	/* Names the entity, so that the cursor can follow it. If *partition is set to a number that
 	 * isn't negative, the key is "name-partition". */
 	const char *(*key)(const struct item *it, int32_t *partition);
+	/* Over topics: leaves out each topic for which this is false. */
+	bool (*has_topic)(const struct item *it);
 	/* Over topics: gives a row to each partition for which this is true. */
 	bool (*has_partition)(const struct item *it);
 

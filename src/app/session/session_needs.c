@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "core/cluster/health.h"
 #include "core/rates/full_dirs.h"
+#include "core/rounds/activity.h"
 #include "core/rounds/narrow.h"
 #include "io/clock.h"
 #include "io/kafka/kclient.h"
@@ -308,6 +309,7 @@ void session_declare(struct session *ss, const void *owner, struct need_list *ne
 		li->rounds.begun = clock_mono();
 	for (size_t i = 0; i < declared->n; i++)
 		li->needs.sizes_from = mono_latest(li->needs.sizes_from, declared->v[i].sizes_from);
+	li->rounds.has_due_activity = activity_is_due(session_cluster(ss), declared);
 	need_partitions(li, declared);
 	need_marks(&li->needs, declared);
 	li->configs.next_choice = (mono_ms){ 0 };

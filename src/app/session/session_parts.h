@@ -62,6 +62,7 @@ struct rounds {
 	mono_ms requested;       /* a round begins then; {0}: no */
 	mono_ms topics_requested; /* the same for a round that may leave the groups out */
 	bool has_new_rows;       /* a view shows logs that the last round has left out */
+	bool has_due_activity;   /* activity_is_due, after the last round or the last new need */
 	bool spares_sizes;       /* rounds_spare_sizes, when the polls last got their needs */
 	struct round_reading tails, search;
 };

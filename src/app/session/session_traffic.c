@@ -4,7 +4,9 @@
 #include "base/mem.h"
 #include "core/cluster/behaviour.h"
 #include "core/groups/readers.h"
+#include "core/groups/state_owner.h"
 #include "core/rates/rates.h"
+#include "core/rounds/activity.h"
 #include "core/rounds/narrow.h"
 #include "io/clock.h"
 #include "io/rdk/rdk.h"
@@ -114,6 +116,20 @@ static void need_overrides(struct need_list *needs, const char **topics, size_t 
 	mem_free(&topics);
 }
 
+/* An old topic is no candidate for a clean-up if its config shows that a program owns it. */
+static void need_owners(const struct cluster *cl, struct need_list *needs)
+{
+	size_t n_dated, n = 0;
+	const struct topic **dated = activity_dated_topics(cl, &n_dated);
+	const char **topics = mem_array(n_dated + 1, sizeof(*topics));
+
+	for (size_t i = 0; i < n_dated; i++)
+		if (dated[i]->config_fact.know == KNOW_UNKNOWN && topic_may_have_owner(dated[i]))
+			topics[n++] = dated[i]->name;
+	need_overrides(needs, topics, n);
+	mem_free(&dated);
+}
+
 /* The growth of a log and the time lag of a group are of use only with the topic's retention. */
 static void need_retention(struct session *ss)
 {
@@ -127,6 +143,8 @@ static void need_retention(struct session *ss)
 		topics = traffic_unread_topics(cl->traffic, &n);
 		need_overrides(&needs, topics, n);
 	}
+	if (needs_have(session_needs(ss), NEED_ACTIVITY))
+		need_owners(cl, &needs);
 	session_declare(ss, &ss->live.rounds, &needs);
 }
 
@@ -139,6 +157,7 @@ static void end_round_if_answered(struct session *ss)
 		return;
 	end_reading(&ro->search);
 	apply_own(ss, TRAFFIC_ROUND_ENDED, NULL);
+	ro->has_due_activity = activity_is_due(session_cluster(ss), session_needs(ss));
 	read_past(ss);
 	if (session_polls_configs(ss))
 		need_retention(ss);
@@ -205,7 +224,11 @@ static mono_ms topics_due(const struct session *ss)
 	/* A full round comes first, so that the groups are known after any round. */
 	bool awaits_groups = !ro->topics_begun.ms && groups_due(ss).ms;
 
-	if (interval == 0 || ss->live.needs.is_idle || awaits_groups)
+	if (ss->live.needs.is_idle || awaits_groups)
+		return (mono_ms){ 0 };
+	if (ro->has_due_activity)
+		return (mono_ms){ ro->topics_begun.ms + 1 };
+	if (interval == 0)
 		return (mono_ms){ 0 };
 	if (ro->has_new_rows)
 		interval /= SCROLLING_TIMES;
@@ -265,6 +288,7 @@ bool rounds_turn(struct session *ss)
 	apply_own(ss, has_groups ? TRAFFIC_ROUND_BEGUN : TRAFFIC_TOPICS_BEGUN, NULL);
 	if (is_narrow)
 		apply_own(ss, TRAFFIC_NARROW, NULL);
+	activity_choose(cl, session_needs(ss));
 	next_step(ss);
 	return !ro->is_open;
 }

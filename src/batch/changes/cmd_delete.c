@@ -12,6 +12,7 @@
 #include "core/pattern/pattern.h"
 #include "core/select/choice.h"
 #include "view/changes/appraisal_text.h"
+#include "view/list/activity_fields.h"
 
 enum {
 	TOPICS_WANTED_MAX = 200,
@@ -232,6 +233,8 @@ static void note_appraisal(struct batch_change *bc)
 	strbuf_clear(&text);
 	if (!appraisal_text_groups(ap, bc->cm->n_items, &text))
 		batch_note(bc->job, "%s", text.s);
+	if (appraisal_text_dates(bc->cm))
+		batch_note(bc->job, "%s", appraisal_text_dates(bc->cm));
 }
 
 const char *delete_deed(const struct command *cm)

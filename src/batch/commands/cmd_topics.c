@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops topics: one item per topic. */
+#include "batch/activity.h"
 #include "batch/job.h"
 #include "batch/rates.h"
 #include "batch/reported.h"
@@ -7,12 +8,16 @@
 static const char *const fields[] = { "topic", "partitions", "replication_factor",
 	"mixed_replication", "under_replicated", "offline", "under_min_isr", "at_min_isr",
 	"not_preferred", "deleting", "moving", "internal", "size_bytes", "overrides", "topic_id",
-	"created_at", "from", "state", "size_bytes_known", "records_per_s", "bytes_per_s", NULL };
+	"created_at", "from", "state", "size_bytes_known", "records_per_s", "bytes_per_s",
+	"newest_record_at", "groups", NULL };
 
 static const char *const table_fields[] = { "topic", "partitions=PARTS", "replication_factor=RF",
 	"state", "under_replicated=URP", "offline=OFFL", "under_min_isr=UNDER MIN",
 	"not_preferred=NOT PREF", "size_bytes=SIZE", "deleting", "moving", "created_at=CREATED",
 	NULL };
+
+static const char *const activity_fields[] = { "topic", "partitions=PARTS", "replication_factor=RF",
+	"state", "size_bytes=SIZE", "newest_record_at=NEWEST RECORD", "groups", NULL };
 
 static size_t undecided_partitions(const struct batch_job *job, const struct topic *tp)
 {
@@ -26,14 +31,24 @@ static size_t undecided_partitions(const struct batch_job *job, const struct top
 static void run(struct batch_job *job)
 {
 	struct batch_unsized un = { 0 };
+	size_t n_unknown = 0;
 
+	if (!batch_read_activity(job))
+		return;
 	batch_measure(job, batch_topic_rate_columns);
+	if (batch_wants_activity(job))
+		job->table_fields = activity_fields;
 	batch_warn_data_loss(job);
 	for (size_t i = 0; i < job->cl->n_topics; i++) {
 		const struct topic *tp = job->cl->topics[i];
 		bool is_sized;
 
 		if (!batch_wants_name(job, tp))
+			continue;
+		enum verdict is_candidate = batch_is_candidate(job, tp);
+
+		n_unknown += is_candidate == VERDICT_UNDECIDED;
+		if (is_candidate != VERDICT_YES)
 			continue;
 		switch (batch_wants_topic(job, tp)) {
 		case VERDICT_YES:
@@ -50,6 +65,7 @@ static void run(struct batch_job *job)
 		batch_warn_unreadable(job, tp);
 	}
 	batch_warn_unsized(job, &un);
+	batch_explain_activity(job, n_unknown);
 }
 
 const struct batch_command cmd_topics = { .entity = &topic_list,

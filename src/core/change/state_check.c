@@ -70,7 +70,7 @@ static bool can_harm(const struct command *cm, const struct command_item *it)
 static const char *effect_on(const struct check *ck, const struct state_owner *owner)
 {
 	if (ck->cm->ops->effect != EFFECT_ADDS_PARTITIONS)
-		return owner->loss;
+		return arena_printf(ck->out.text, "Without these records, it %s.", owner->harm);
 	if (owner->needs_one_partition)
 		return "It needs exactly one partition here, and fails at its next start.";
 	return KEYS_MOVE;

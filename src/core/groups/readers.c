@@ -72,6 +72,44 @@ struct map *readers_by_topic(const struct traffic *tr, struct arena *ar)
 	return readers;
 }
 
+struct topic_readers readers_of(const struct traffic *tr, const char *topic)
+{
+	const struct topic_logs *logs = logs_find(tr, topic);
+	struct topic_readers readers = { .is_whole = tr->has_all_readers };
+
+	if (logs) {
+		readers.n = logs->n_readers;
+		readers.first = logs->first_reader;
+	}
+	return readers;
+}
+
+void readers_publish(struct traffic *tr)
+{
+	void *value;
+
+	for (struct map_iter it = map_iter(tr->logs); map_next(&it, NULL, &value);) {
+		struct topic_logs *logs = value;
+
+		logs->n_readers = 0;
+		logs->first_reader = NULL;
+	}
+	tr->has_all_readers = !traffic_why_incomplete(tr);
+	for (size_t i = 0; i < tr->n_groups; i++) {
+		const struct consumer_group *gr = tr->groups[i];
+
+		tr->has_all_readers &= gr->is_current;
+		for (size_t k = 0; k < gr->n_parts; k++) {
+			if (!begins_topic(gr, k))
+				continue;
+			struct topic_logs *logs = map_find(tr->logs, gr->parts[k].log->topic);
+
+			if (logs->n_readers++ == 0)
+				logs->first_reader = gr;
+		}
+	}
+}
+
 bool group_is_reader(const struct consumer_group *gr, const char *topic)
 {
 	const struct group_partition *pa;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Recognises the topics of Kafka Streams, Kafka Connect and MirrorMaker 2. */
+/* Recognises the topics of Kafka Streams, Kafka Connect, Debezium and MirrorMaker 2. */
 #include "core/groups/state_owner.h"
 
 #include <string.h>
@@ -116,11 +116,10 @@ static const struct consumer_group *application_of(const struct traffic *tr, con
 /* `application` may be NULL. */
 static struct state_owner of_streams(const char *application, const char *reason, struct arena *ar)
 {
-	struct state_owner owner = {
-		.name = "Kafka Streams",
+	struct state_owner owner = { .name = "Kafka Streams",
 		.reason = reason,
-		.loss = "Without these records, it can compute wrong results and report no error."
-	};
+		.harm = "can compute wrong results and report no error",
+		.label = "Streams state" };
 
 	if (application)
 		owner.name = arena_printf(ar, "Kafka Streams application %s", application);
@@ -181,6 +180,9 @@ static struct role_word role_of(const char *topic)
 	struct role_word last = { .at = NULL };
 
 	for (enum connect_role role = 0; role < CONNECT_ROLES; role++) {
+		/* A filter asks this of every topic, and few names have such a word. */
+		if (!strcasestr(topic, role_words[role][0]))
+			continue;
 		const char *at = find_word(topic, role_words[role]);
 
 		if (at && (!last.at || at > last.at))
@@ -220,7 +222,8 @@ static struct state_owner connect_owner(
 	const struct consumer_group *gr =
 		group_of_prefix(cl->traffic, tp->name, (size_t)(word.at - tp->name), SEPARATORS);
 	struct state_owner owner = { .name = "Kafka Connect",
-		.loss = "Without these records, it can lose its connectors or their positions.",
+		.harm = "can lose its connectors or their positions",
+		.label = "Connect state",
 		.needs_one_partition = word.role == ROLE_CONFIGS,
 		.needs_compaction = true };
 
@@ -232,6 +235,39 @@ static struct state_owner connect_owner(
 	} else if (has_all_roles(cl, tp->name, word.at)) {
 		owner.reason = "three topics are named for its configs, offsets and status";
 	}
+	return owner.reason ? owner : no_owner;
+}
+
+/* ---- Debezium, which reads its schema history at each start, and commits no offset ---- */
+
+static bool has_history_name(const char *topic)
+{
+	static const char *const parts[] = { "schemahistory", "schema-history", "schema_history",
+		"schema.history", "schema-changes", "dbhistory", NULL };
+
+	for (const char *const *part = parts; *part; part++)
+		if (str_casefind(topic, *part))
+			return true;
+	return false;
+}
+
+static struct state_owner debezium_owner(const struct cluster *cl, const struct topic *tp)
+{
+	struct state_owner owner = { .name = "Debezium",
+		.harm = "can't restart its connector",
+		.label = "schema history",
+		.needs_one_partition = true };
+
+	if (tp->n_parts != 1 || topic_compaction(cl, tp) == KNOW_PRESENT)
+		return no_owner;
+	/* KafkaSchemaHistory creates the topic with Long.MAX_VALUE, where people write -1. */
+	bool has_config = str_same(override_of(cl, tp, "retention.ms"), "9223372036854775807") &&
+		str_same(override_of(cl, tp, "retention.bytes"), "-1");
+
+	if (has_history_name(tp->name))
+		owner.reason = "its schema history often has such a name";
+	else if (has_config)
+		owner.reason = "it creates its schema history with such a config";
 	return owner.reason ? owner : no_owner;
 }
 
@@ -250,13 +286,14 @@ static struct state_owner owner_by_name(const char *topic)
 	struct owner_needs needs = topic_owner_needs(topic);
 	struct state_owner owner = { .name = needs.owner,
 		.reason = "it uses this name by default",
-		.loss = "Without these records, it can fail or lose its work.",
+		.harm = "can fail or lose its work",
+		.label = "program state",
 		.needs_one_partition = needs.one_partition,
 		.needs_compaction = needs.compaction };
 
 	if (!owner.name && is_checkpoint_topic(topic)) {
 		owner.name = "MirrorMaker 2";
-		owner.loss = "Without these records, groups can lose their offsets in a failover.";
+		owner.harm = "can lose the offsets of groups in a failover";
 	}
 	return owner;
 }
@@ -270,10 +307,17 @@ struct state_owner state_owner_of(
 		owner = owner_by_name(tp->name);
 	if (!owner.name)
 		owner = connect_owner(cl, tp, ar);
+	if (!owner.name)
+		owner = debezium_owner(cl, tp);
 	return owner;
 }
 
 bool name_suggests_state(const char *topic)
 {
 	return has_streams_suffix(topic) || role_of(topic).at != NULL;
+}
+
+bool topic_may_have_owner(const struct topic *tp)
+{
+	return tp->n_parts == 1 || name_suggests_state(tp->name);
 }

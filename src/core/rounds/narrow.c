@@ -12,7 +12,7 @@ enum { WIDE_EVERY_MS = TRAFFIC_OFF_VIEW_MS - TRAFFIC_ON_VIEW_MS / 2 };
 /* Any other fact of a round is about all logs, or decides a change. */
 enum {
 	NEEDS_OF_NARROW_ROUNDS = NEED_AGES | NEED_PAST | NEED_SUSPECT_PAST | NEED_STANDSTILLS |
-		NEED_TOPIC_SETTINGS | NEED_SIZES | NEEDS_OF_SHOWN_LOGS
+		NEED_TOPIC_SETTINGS | NEED_SIZES | NEED_ACTIVITY | NEEDS_OF_SHOWN_LOGS
 };
 
 /* ---- which rounds are narrow ---- */

@@ -13,6 +13,7 @@
 #include "core/removal/newcomer.h"
 #include "core/removal/removal.h"
 #include "core/rescue/offline.h"
+#include "core/rounds/activity.h"
 #include "core/rounds/narrow.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/newest.h"
@@ -200,6 +201,7 @@ static void query_logs(struct next_step *ns, const struct round_limits *limits)
 	serve(ns, NEED_FORECAST, query_removal);
 	serve(ns, NEED_NEWCOMERS, query_newcomer_logs);
 	serve(ns, NEED_OFFSETS, query_topics);
+	query_activity_logs(ns);
 	serve(ns, NEEDS_OF_GROUPS, query_time_of_group);
 	for (struct map_iter it = map_iter(ns->tr->by_name); map_next(&it, NULL, &value);)
 		if (((const struct consumer_group *)value)->fetched == ns->tr->round)
@@ -401,9 +403,10 @@ struct traffic_step *round_next(
 		}
 		step = step_end(&ns);
 	}
-	if (!step && needs_have(needs, NEED_NEWEST_RECORDS)) {
+	if (!step) {
 		struct next_step ns = step_begin(cl, needs);
 
+		query_activity_dates(&ns);
 		serve(&ns, NEED_NEWEST_RECORDS, query_newest);
 		step = step_end(&ns);
 	}

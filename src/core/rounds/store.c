@@ -11,9 +11,11 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/configs/configs.h"
+#include "core/groups/readers.h"
 #include "core/groups/update.h"
 #include "core/rates/rates.h"
 #include "core/rescue/offline.h"
+#include "core/rounds/activity.h"
 #include "core/rounds/round.h"
 #include "core/traffic/answers.h"
 #include "core/transactions/transactions.h"
@@ -25,6 +27,7 @@ struct traffic *traffic_new(void)
 {
 	struct traffic tr = { .by_name = map_new(), .logs = map_new(), .described = map_new() };
 
+	tr.activities = activities_new();
 	return mem_dup(&tr, sizeof(tr));
 }
 
@@ -49,6 +52,7 @@ void traffic_free(struct traffic **pp)
 	map_free(&(*pp)->by_name, group_free);
 	map_free(&(*pp)->logs, logs_free);
 	map_free(&(*pp)->described, described_free);
+	activities_free(&(*pp)->activities);
 	mem_free(&(*pp)->groups);
 	mem_free(&(*pp)->gap);
 	mem_free(&(*pp)->past_failure);
@@ -434,6 +438,7 @@ static void publish_topics(struct cluster *cl, wall_ms now)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->disks)
 			rates_update(cl, cl->brokers[i]);
+	activity_publish(cl, now);
 }
 
 static void end_round(struct cluster *cl, wall_ms now)
@@ -464,6 +469,7 @@ static void end_round(struct cluster *cl, wall_ms now)
 		}
 		judge(cl, gr);
 	}
+	readers_publish(tr);
 }
 
 /* All samples have times of the wall clock, so they are worthless after it has stepped. */
@@ -478,6 +484,9 @@ static bool begin_round(const struct cluster *cl, const struct event *ev)
 	if (is_outdated) {
 		map_clear(tr->by_name, group_free);
 		map_clear(tr->logs, logs_free);
+		activities_free(&tr->activities);
+		tr->activities = activities_new();
+		tr->has_all_readers = false;
 		tr->n_groups = 0;
 		tr->wide_begun = (wall_ms){ 0 };
 		replace_text(&tr->gap,

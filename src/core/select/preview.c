@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/select/preview.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/ascii.h"
@@ -33,8 +32,8 @@ struct previewer {
 	struct preview_entry *v;     /* by name, as in the cluster; NULL before the first load */
 	size_t n;
 	uint64_t gen;        /* of the list of topics */
-	uint32_t *hits;      /* what the last look would mark */
-	size_t n_hits;
+	uint8_t *roles;      /* of the last look */
+	uint64_t version;
 	bool is_whole;       /* that look went to the end */
 };
 
@@ -56,7 +55,7 @@ void previewer_free(struct previewer **pp)
 		return;
 	arena_free(&pv->names);
 	mem_free(&pv->v);
-	mem_free(&pv->hits);
+	mem_free(&pv->roles);
 	mem_free(pp);
 }
 
@@ -104,9 +103,9 @@ static void load(struct previewer *pv)
 	keep_protection(v, n, pv->v, pv->n);
 	arena_free(&pv->names);
 	mem_free(&pv->v);
-	mem_free(&pv->hits);
-	*pv = (struct previewer){ .cl = pv->cl, .po = pv->po, .before = pv->before, .names = names, .v = v, .n = n, .gen = pv->cl->topics_gen };
-	pv->hits = mem_array(n + 1, sizeof(*pv->hits));
+	mem_free(&pv->roles);
+	*pv = (struct previewer){ .cl = pv->cl, .po = pv->po, .before = pv->before, .names = names, .v = v, .n = n, .gen = pv->cl->topics_gen, .version = pv->version };
+	pv->roles = mem_array(n + 1, sizeof(*pv->roles));
 }
 
 bool previewer_update(struct previewer *pv, const struct changes *changes)
@@ -271,18 +270,26 @@ static void set_hint(const struct previewer *pv, const char *prepared, const str
 
 /* ---- a look --------------------------------------------------------------------------- */
 
-static void take(struct previewer *pv, size_t i, struct preview *out)
+static void take(struct previewer *pv, size_t i, enum preview_role role, struct preview *out)
 {
 	const struct preview_entry *en = &pv->v[i];
 
-	if (out->n_first < PREVIEW_FIRST)
-		out->first[out->n_first++] = en->name;
 	out->takes.topics++;
 	out->takes.partitions += en->partitions;
 	out->takes.replicas += en->replicas;
 	out->takes.bytes += en->bytes;
 	out->takes.is_whole = out->takes.is_whole && en->is_whole;
-	pv->hits[pv->n_hits++] = (uint32_t)i;
+	out->n_new += role == PREVIEW_NEW;
+	pv->roles[i] = (uint8_t)role;
+}
+
+/* Whatever is typed, these topics stay selected. */
+static void take_selected(struct previewer *pv, struct preview *out)
+{
+	memset(pv->roles, PREVIEW_NONE, pv->n);
+	for (size_t i = 0; i < pv->n; i++)
+		if (pv->v[i].is_selected)
+			take(pv, i, PREVIEW_SELECTED, out);
 }
 
 static void take_match(struct previewer *pv, size_t i, struct preview *out)
@@ -292,17 +299,12 @@ static void take_match(struct previewer *pv, size_t i, struct preview *out)
 
 	if (why != CHOICE_OK)
 		choice_tally_strike(&out->struck, why, en->name);
-	if (why != CHOICE_UNREAD)
-		take(pv, i, out);
-}
-
-/* Without a match, Enter selects nothing, and the preview must say so. */
-static void take_nothing(struct previewer *pv, struct preview *out)
-{
-	out->takes = (struct choice_totals){ .is_whole = true };
-	out->n_before = 0;
-	out->n_first = 0;
-	pv->n_hits = 0;
+	if (en->is_selected)
+		return;
+	if (why == CHOICE_UNREAD)
+		pv->roles[i] = PREVIEW_UNREAD;
+	else
+		take(pv, i, PREVIEW_NEW, out);
 }
 
 static void note_literal(struct literal *li, const char *prepared, const char *name)
@@ -313,74 +315,14 @@ static void note_literal(struct literal *li, const char *prepared, const char *n
 		li->other = name;
 }
 
-/* ---- names in part ------------------------------------------------------------------------ */
-
-static const char *hit_name(const struct previewer *pv, size_t i)
-{
-	return pv->v[pv->hits[i]].name;
-}
-
-/* How much of a name is its stem, where all have their first `common` bytes in common: up to the next separator, else all but a number at its end. */
-static size_t stem_len(const char *name, size_t common)
-{
-	size_t len = common + strcspn(name + common, "._-");
-
-	if (name[len] != '\0')
-		return len + 1;
-	while (len > common && ascii_is_digit(name[len - 1]))
-		len--;
-	return len;
-}
-
-static int by_size(const void *a, const void *b)
-{
-	const struct preview_stem *x = a, *y = b;
-
-	return x->n != y->n ? (x->n < y->n ? -1 : 1) : topic_name_cmp(x->first, y->first);
-}
-
-/* Names are in order, so those of one stem stand together, and what the first and the last have in common all have. */
-static void set_stems(const struct previewer *pv, struct preview *out)
-{
-	const char *first = hit_name(pv, 0), *last = hit_name(pv, pv->n_hits - 1);
-	size_t common = 0;
-
-	while (first[common] && first[common] == last[common])
-		common++;
-	for (size_t i = 0; i < pv->n_hits; i++) {
-		const char *name = hit_name(pv, i);
-		struct preview_stem *st = out->n_stems > 0 ? &out->stems[out->n_stems - 1] : NULL;
-		size_t len = stem_len(name, common);
-
-		if (st == NULL || st->len != len || memcmp(st->first, name, len) != 0) {
-			if (out->n_stems == PREVIEW_STEMS) {
-				out->n_stems = 0;
-				return;
-			}
-			st = &out->stems[out->n_stems++];
-			*st = (struct preview_stem){ .first = name, .len = len };
-		}
-		st->last = name;
-		st->n++;
-	}
-	if (out->n_stems == 1)
-		out->n_stems = 0;
-	qsort(out->stems, out->n_stems, sizeof(out->stems[0]), by_size);
-}
-
-static void set_names(const struct previewer *pv, struct preview *out)
-{
-	size_t rest = pv->n_hits - out->n_first;
-
-	if (pv->n_hits == 0)
-		return;
-	out->n_last = rest < PREVIEW_LAST ? rest : PREVIEW_LAST;
-	for (size_t i = 0; i < out->n_last; i++)
-		out->last[i] = hit_name(pv, pv->n_hits - out->n_last + i);
-	set_stems(pv, out);
-}
-
 /* ---- all ----------------------------------------------------------------------------------- */
+
+static void begin_look(struct previewer *pv, struct preview *out)
+{
+	*out = (struct preview){ .version = ++pv->version, .roles = pv->roles, .takes.is_whole = true, .n_topics = pv->n };
+	pv->is_whole = false;
+	take_selected(pv, out);
+}
 
 static void walk(struct previewer *pv, struct pattern *pn, bool (*is_late)(void *ctx), void *ctx, struct preview *out)
 {
@@ -398,12 +340,13 @@ static void walk(struct previewer *pv, struct pattern *pn, bool (*is_late)(void 
 		}
 		found = pattern_test(pn, name, &out->err);
 		if (found == PATTERN_GAVE_UP) {
+			struct preview cut_off = *out;
+
+			begin_look(pv, out); /* the matches so far can't be selected */
+			out->err = cut_off.err;
+			out->n_looked = cut_off.n_looked;
 			out->is_too_complex = true;
 			return;
-		}
-		if (found == PATTERN_NO && pv->v[out->n_looked].is_selected) {
-			take(pv, out->n_looked, out);
-			out->n_before++;
 		}
 		if (found == PATTERN_NO)
 			continue;
@@ -412,10 +355,7 @@ static void walk(struct previewer *pv, struct pattern *pn, bool (*is_late)(void 
 			note_literal(&li, prepared, name);
 		take_match(pv, out->n_looked, out);
 	}
-	if (out->takes.topics == out->n_before)
-		take_nothing(pv, out);
 	pv->is_whole = true;
-	set_names(pv, out);
 	hint_star(pv, prepared, is_late, ctx, out);
 	if (plain)
 		set_hint(pv, prepared, &li, out);
@@ -427,9 +367,7 @@ void previewer_look(struct previewer *pv, const char *typed, bool (*is_late)(voi
 
 	if (pv->v == NULL)
 		load(pv);
-	*out = (struct preview){ .cl = pv->cl, .takes.is_whole = true, .n_topics = pv->n, .cluster_partitions = pv->cl->n_partitions };
-	pv->n_hits = 0;
-	pv->is_whole = false;
+	begin_look(pv, out);
 	out->is_empty = typed[strspn(typed, " ")] == '\0';
 	if (out->is_empty)
 		return;
@@ -438,8 +376,6 @@ void previewer_look(struct previewer *pv, const char *typed, bool (*is_late)(voi
 		out->is_bad = true;
 		return;
 	}
-	if (!str_copy(out->prepared, sizeof(out->prepared), pattern_prepared(pn)))
-		out->prepared[0] = '\0';
 	walk(pv, pn, is_late, ctx, out);
 	pattern_free(&pn);
 }
@@ -449,10 +385,10 @@ bool previewer_mark(const struct previewer *pv, struct choice *ch, size_t *n)
 	*n = 0;
 	if (!pv->is_whole || pv->gen != pv->cl->topics_gen)
 		return false;
-	for (size_t i = 0; i < pv->n_hits; i++) {
-		const struct topic *tp = pv->cl->topics[pv->hits[i]];
+	for (size_t i = 0; i < pv->n; i++) {
+		const struct topic *tp = pv->cl->topics[i];
 
-		if (identity_is_known(&tp->identity))
+		if (pv->roles[i] == PREVIEW_NEW && identity_is_known(&tp->identity))
 			*n += choice_mark(ch, tp, false);
 	}
 	return true;

@@ -57,20 +57,14 @@ bool appraisal_text_groups(const struct appraisal *ap, size_t n_topics, struct s
 	return is_warning;
 }
 
-const char *newest_record_text(const struct newest_record *newest, struct arena *ar)
+const char *appraisal_text_dates(const struct command *cm)
 {
-	enum { CLOCK_SKEW_MS = 60000 };
-	static const char *const states[] = {
-		[NEWEST_UNKNOWN] = "unknown", [NEWEST_PENDING] = "pending", [NEWEST_NONE] = "none"
-	};
+	enum { OLD_MS = 3600000 };
 
-	if (newest->state != NEWEST_FOUND)
-		return states[newest->state];
-	if (newest->age < -CLOCK_SKEW_MS)
-		return "future";
-	if (newest->age < 1000)
-		return "now";
-	return arena_printf(ar, "%s ago", UNITS_AGE(newest->age));
+	for (size_t i = 0; i < cm->n_items; i++)
+		if (cm->items[i].newest.state == NEWEST_FOUND && cm->items[i].newest.age >= OLD_MS)
+			return "NEWEST RECORD is the record's own date, which a producer can set.";
+	return NULL;
 }
 
 bool appraisal_text_covers(const struct appraisal *ap, const struct finding *fi)

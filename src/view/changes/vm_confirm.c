@@ -8,16 +8,12 @@
 #include "core/cluster/appraisal.h"
 #include "core/cluster/outcome.h"
 #include "core/cluster/tool_command.h"
+#include "core/groups/state_owner.h"
 #include "journal_wording.h"
 #include "view/changes/appraisal_text.h"
 #include "view/changes/batch_command.h"
 #include "view/changes/finding_text.h"
 #include "view/text/share_text.h"
-
-enum { SHORT_LIST = 6, DETAIL_COLUMNS = 16, TOPIC_COLUMNS = 52 };
-
-/* What follows the name of a topic that is to be deleted. */
-#define TOPIC_ROW "%5s  %8s %9s %10s  %s"
 
 /* All that one page is made of. */
 struct confirm_page {
@@ -26,7 +22,7 @@ struct confirm_page {
 	const struct change *cg;
 	const struct command *cm;
 	const struct command_facts *fa;
-	const struct vm_confirm *vm;
+	struct vm_confirm *vm;
 	struct finding_group *groups;
 	size_t n_groups;
 	struct strbuf appraisal[2]; /* consumer groups and writes */
@@ -37,8 +33,14 @@ struct confirm_page {
 
 /* ---- the items ---- */
 
-/* The widest name, at most `most`: a longer one gets a line of its own, for names are shown whole
- * where they are confirmed. */
+size_t vm_confirm_count_rows(const struct change *cg)
+{
+	if (!change_is_open(cg) || cg->cm->n_items == 0 || *cg->cm->items[0].name == '\0')
+		return 0;
+	return cg->cm->n_items;
+}
+
+/* The widest name that has at most `most` columns. */
 static size_t name_columns(const struct command *cm, size_t most)
 {
 	size_t widest = 0;
@@ -51,65 +53,6 @@ static size_t name_columns(const struct command *cm, size_t most)
 	return widest;
 }
 
-static const char *detail_of(struct arena *ar, const struct command_item *it)
-{
-	const char *size = "?", *rate = NULL;
-
-	if (it->detail != NULL)
-		return it->detail;
-	if (it->size_bytes >= 0)
-		size = arena_strdup(ar, UNITS_BYTES_SO_FAR(it->size_bytes, it->size_is_whole));
-	if (it->has_rates)
-		rate = command_rate_text(ar, it->bytes_per_s, it->records_per_s);
-	return arena_printf(ar, TOPIC_ROW, UNITS_COUNT(it->n_partitions),
-		UNITS_COUNT(it->n_replicas), size, rate != NULL ? rate : "?",
-		newest_record_text(&it->newest, ar));
-}
-
-static enum cell_style style_of(const struct command_item *it)
-{
-	if (it->is_deselected)
-		return CELL_DIM;
-	if (it->has_rates && (it->bytes_per_s > 0 || it->records_per_s > 0))
-		return CELL_WRONG;
-	return CELL_NORMAL;
-}
-
-static void put_items(struct confirm_page *cp)
-{
-	bool has_topics = cp->cm->items[0].detail == NULL;
-	size_t room = page_columns(cp->pg), rest = has_topics ? TOPIC_COLUMNS : DETAIL_COLUMNS;
-	size_t columns;
-
-	if (cp->cm->ops->detail_columns > 0)
-		rest = cp->cm->ops->detail_columns;
-	columns = name_columns(cp->cm, room > rest ? room - rest : 0);
-	if (has_topics)
-		page_row(cp->pg, "", "",
-			arena_printf(cp->ar, "%*s  " TOPIC_ROW, (int)columns, "", "PARTS",
-				"REPLICAS", "SIZE", "WRITES", "NEWEST RECORD"),
-			CELL_DIM);
-
-	for (size_t i = 0; i < cp->cm->n_items; i++) {
-		const struct command_item *it = &cp->cm->items[i];
-		const char *name = it->name, *detail = detail_of(cp->ar, it);
-		bool has_key = change_can_deselect(cp->cg);
-
-		if (cp->cg->step == CHANGE_CONFIRMING && cp->cg->findings.words.part.marked)
-			name = cp->cg->findings.words.part.marked;
-		if (utf8_columns(name) > columns) {
-			put(cp, CELL_NORMAL, "%s", name);
-			name = "";
-		}
-		page_row(cp->pg, has_key ? arena_strdup(cp->ar, it->name) : "",
-			has_key && !it->is_deselected ? "*" : "",
-			arena_printf(cp->ar, "%s%*s  %s%s", name,
-				(int)(columns - utf8_columns(name)), "",
-				it->is_deselected ? "stays: " : "", detail),
-			style_of(it));
-	}
-}
-
 static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
 {
 	char share[UNITS_TEXT_MAX];
@@ -120,32 +63,107 @@ static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
 	return arena_printf(ar, " (%s)", share);
 }
 
-/* "Together 8 of 856 partitions (0.9 %), 105 GiB." */
+static bool put_right_of_title(struct confirm_page *cp, const char *text)
+{
+	enum { RULE_COLUMNS = 8 };
+	struct table *tb = &cp->pg->tb;
+	size_t columns = utf8_columns(tb->title) + strlen(text) + RULE_COLUMNS;
+
+	return columns <= (size_t)cp->pg->width && strlen(text) < sizeof(tb->sort_text) &&
+		str_copy(tb->sort_text, sizeof(tb->sort_text), text);
+}
+
+/* "8 partitions (0.9 %), 105 GiB" */
 static void put_totals(struct confirm_page *cp)
 {
 	struct command_totals sum = command_totals(cp->cm);
-	size_t all = cp->fa->cl->n_partitions;
+	const char *partitions = str_counted(cp->ar, sum.partitions, "partition");
+	const char *share = share_of(cp->ar, sum.partitions, cp->fa->cl->n_partitions);
+	const char *size = command_size_text(cp->ar, &sum);
 
-	put(cp, CELL_NORMAL, "%s%s of %s partitions%s, %s.", cp->cm->n_items > 1 ? "Together " : "",
-		UNITS_COUNT((int64_t)sum.partitions), UNITS_COUNT((int64_t)all),
-		share_of(cp->ar, sum.partitions, all), command_size_text(cp->ar, &sum));
+	if (put_right_of_title(cp, arena_printf(cp->ar, "%s%s, %s", partitions, share, size)))
+		return;
+	if (!put_right_of_title(cp, arena_printf(cp->ar, "%s, %s", partitions, size)))
+		put(cp, CELL_NORMAL, "In all %s%s, %s.", partitions, share, size);
 }
 
 /* ---- the findings ---- */
 
-static void put_group(struct page *pg, const char *before, const struct finding_group *fg,
-	enum severity sv, size_t n_items)
+/* The notes of the rows then show which topics a finding means. */
+static bool has_notes(const struct command *cm)
+{
+	return cm->ops->effect == EFFECT_DELETES && cm->n_items > 1;
+}
+
+/* "Kafka Streams application shop can compute wrong results". NULL: `fi` is about no owner. */
+static const char *harm_of(const struct confirm_page *cp, const struct finding *fi)
+{
+	if (!str_same(fi->kind, "program-state") || fi->text_of_many != NULL)
+		return NULL;
+	const struct topic *tp = cluster_topic_find(cp->fa->cl, fi->topic);
+
+	if (tp == NULL)
+		return NULL;
+	struct state_owner owner = state_owner_of(cp->fa->cl, tp, cp->ar);
+
+	return owner.name ? arena_printf(cp->ar, "%s %s", owner.name, owner.harm) : NULL;
+}
+
+/* Each program gets one warning, whatever shows that it owns its topics. */
+static void group_findings(struct confirm_page *cp)
+{
+	const struct findings *fs = &cp->cg->findings;
+	struct finding *copies = arena_alloc(cp->ar, (fs->n + 1) * sizeof(*copies));
+
+	for (size_t i = 0; i < fs->n; i++) {
+		const char *harm = has_notes(cp->cm) ? harm_of(cp, &fs->v[i]) : NULL;
+
+		copies[i] = fs->v[i];
+		if (harm != NULL)
+			copies[i].text = harm;
+	}
+	cp->groups = finding_groups(copies, fs->n, &cp->n_groups);
+}
+
+static void describe_briefly(
+	const struct confirm_page *cp, const struct finding_group *fg, struct strbuf *out)
+{
+	enum { NAME_COLUMNS = 30 };
+	const struct finding *fi = fg->first;
+	const char *topics = str_counted(cp->ar, fg->n, "topic");
+	SCOPED_STRBUF(text);
+
+	finding_group_text(fg, fg->n, NULL, &text);
+	if (harm_of(cp, fi) != NULL) {
+		strbuf_printf(out, "Without its %s, %s.", fg->n == 1 ? "topic" : topics, text.s);
+	} else if (fg->n_names == 0 || fg->n == cp->cm->n_items || fi->cause != NULL) {
+		strbuf_put(out, text.s);
+	} else if (fg->n == 1) {
+		names_put((struct names){ .cl = cp->fa->cl }, out, fi->topic, NAME_COLUMNS);
+		strbuf_printf(out, ": %s", text.s);
+	} else {
+		strbuf_printf(out, "%s: %s", topics, text.s);
+	}
+}
+
+static void put_finding(
+	struct page *pg, const struct finding *fi, enum severity sv, const char *text)
 {
 	static const char *const labels[] = { "", "!", "E" };
 	static const enum cell_style styles[] = { CELL_DIM, CELL_DEGRADED, CELL_WRONG };
-	enum cell_style style = styles[sv];
+
+	page_text(pg, labels[sv], text, finding_shows_use(fi) ? CELL_WRONG : styles[sv]);
+}
+
+static void put_group(struct confirm_page *cp, const struct finding_group *fg)
+{
 	SCOPED_STRBUF(text);
 
-	if (finding_shows_use(fg->first))
-		style = CELL_WRONG;
-	strbuf_put(&text, before);
-	finding_group_text(fg, n_items, pg->tb.names.cl, &text);
-	page_text(pg, labels[sv], text.s, style);
+	if (has_notes(cp->cm))
+		describe_briefly(cp, fg, &text);
+	else
+		finding_group_text(fg, cp->cm->n_items, cp->fa->cl, &text);
+	put_finding(cp->pg, fg->first, fg->first->severity, text.s);
 }
 
 static void put_left_out(struct confirm_page *cp)
@@ -154,8 +172,13 @@ static void put_left_out(struct confirm_page *cp)
 	size_t n;
 	struct finding_group *groups = finding_groups(fs.v, fs.n, &n);
 
-	for (size_t i = 0; i < n; i++)
-		put_group(cp->pg, "Left out: ", &groups[i], SEVERITY_WARNING, 0);
+	for (size_t i = 0; i < n; i++) {
+		SCOPED_STRBUF(text);
+
+		strbuf_put(&text, "Left out: ");
+		finding_group_text(&groups[i], 0, cp->fa->cl, &text);
+		put_finding(cp->pg, groups[i].first, SEVERITY_WARNING, text.s);
+	}
 	mem_free(&groups);
 	findings_fini(&fs);
 }
@@ -182,11 +205,9 @@ static size_t put_findings(struct confirm_page *cp, enum severity sv)
 			if (fi->severity != sv || finding_rank(fi) != rank || !is_listed(cp, fi))
 				continue;
 			n++;
-			put_group(cp->pg, "", &cp->groups[i], sv, cp->cm->n_items);
+			put_group(cp, &cp->groups[i]);
 		}
 	}
-	if (n > 0 && sv != SEVERITY_INFO)
-		page_gap(cp->pg);
 	return n;
 }
 
@@ -204,23 +225,27 @@ static void put_alert(struct confirm_page *cp, const char *title, const char *li
 	page_gap(cp->pg);
 }
 
-static void put_next_step(struct confirm_page *cp)
+/* The line that stays in sight, below all others. */
+static struct cell closing_of(const struct confirm_page *cp)
 {
 	const struct change *cg = cp->cg;
+	const char *warning = cg->findings.words.warning;
 
+	if (cg->step == CHANGE_CONFIRMING)
+		return cell_of(CELL_WRONG, warning ? arena_strdup(cp->ar, warning) : NULL);
 	if (cg->read_only != NULL)
-		put(cp, CELL_WRONG, "Nothing can be sent in read-only mode.");
-	else if (cg->offers_fallback)
-		put(cp, CELL_NORMAL,
+		return cell_of(CELL_WRONG, "Nothing can be sent in read-only mode.");
+	if (cg->offers_fallback)
+		return cell_of(CELL_NORMAL,
 			"Kafka can't delete this topic on request. Press z to write the deletion "
 			"marker in ZooKeeper instead. This bypasses Kafka's ACLs.");
-	else if (cg->findings.n_errors > 0)
-		put(cp, CELL_NORMAL,
+	if (cg->findings.n_errors > 0)
+		return cell_of(CELL_NORMAL,
 			"Nothing can be sent until the errors are resolved. Press Esc to go back.");
-	else
-		put(cp, CELL_NORMAL,
+	return cell_of(CELL_NORMAL,
+		arena_printf(cp->ar,
 			"Nothing has been sent yet. Press Enter to %s, or Esc to cancel.",
-			cg->findings.words.answer != NULL ? "continue" : "send it");
+			cg->findings.words.answer != NULL ? "continue" : "send it"));
 }
 
 /* Returns the end of the title: ": 1 error, 2 warnings". */
@@ -230,7 +255,7 @@ static const char *put_check(struct confirm_page *cp)
 	bool asks = cg->step == CHANGE_CONFIRMING;
 	size_t errors, warnings;
 
-	if (!str_same(cg->refused, cg->read_only)) /* put_next_step explains read-only mode */
+	if (!str_same(cg->refused, cg->read_only)) /* closing_of explains read-only mode */
 		put_alert(cp, "NOT SENT", cg->refused);
 	put_alert(cp,
 		arena_strdup(cp->ar,
@@ -269,50 +294,24 @@ static void put_resets(struct confirm_page *cp)
 		put(cp, CELL_DIM, TEXT_MORE_RESETS, advice->n_omitted);
 }
 
-/* A long list of items comes last, below what must be read. */
+/* What is only good to know comes last, because many rows may push it out of sight. */
 static void put_effect(struct confirm_page *cp)
 {
 	const struct command *cm = cp->cm;
+	bool deletes = cm->n_items > 0 && cm->ops->effect == EFFECT_DELETES;
 
-	if (cm->n_items > 0 && cm->n_items <= SHORT_LIST && *cm->items[0].name != '\0') {
-		put_items(cp);
-		page_gap(cp->pg);
-	}
-	if (cm->n_items > 0 && cm->ops->effect == EFFECT_DELETES)
+	put_left_out(cp);
+	if (deletes)
 		put_totals(cp);
 	page_text(cp->pg, "", cp->cg->findings.words.how, CELL_NORMAL);
+	put_resets(cp);
+	cp->vm->below.n_vital = cp->pg->n_rows;
 	for (size_t i = 0; i < 2; i++)
 		if (!cp->warns[i]) /* the warnings are listed together */
 			page_text(cp->pg, "", cp->appraisal[i].s, CELL_NORMAL);
-	put_left_out(cp);
+	if (deletes)
+		page_text(cp->pg, "", appraisal_text_dates(cm), CELL_DIM);
 	put_findings(cp, SEVERITY_INFO);
-	put_resets(cp);
-	if (cm->n_items <= SHORT_LIST)
-		return;
-	page_gap(cp->pg);
-	put(cp, CELL_NORMAL, "All %zu %ss (PgDn shows more):", cm->n_items, cm->ops->noun);
-	put_items(cp);
-}
-
-/* The next step comes last, as a question does, unless 80x24 would then hide it. */
-static void put_effect_and_next_step(struct confirm_page *cp)
-{
-	enum { FIRST_SCREEN = 17 };
-	struct page *pg = cp->pg;
-	size_t start = pg->n_rows;
-
-	if (cp->cm->n_items <= SHORT_LIST) {
-		put_effect(cp);
-		if (pg->n_rows > start)
-			page_gap(pg);
-		put_next_step(cp);
-		if (pg->n_rows <= FIRST_SCREEN)
-			return;
-		pg->n_rows = start;
-	}
-	put_next_step(cp);
-	page_gap(pg);
-	put_effect(cp);
 }
 
 /* ---- the outcome ---- */
@@ -389,26 +388,31 @@ static void put_progress(struct confirm_page *cp)
 
 /* ---- the page ---- */
 
+static void put_title(struct confirm_page *cp, const char *end)
+{
+	const char *cluster = command_cluster_name(cp->ar, cp->fa);
+
+	str_printf(cp->pg->tb.title, sizeof(cp->pg->tb.title), "%s%s%s%s",
+		cp->cg->findings.words.title, *cluster != '\0' ? " in " : "", cluster, end);
+}
+
 static void put_page(struct confirm_page *cp)
 {
 	const struct change *cg = cp->cg;
-	const char *cluster = command_cluster_name(cp->ar, cp->fa), *end = "";
 
-	cp->groups = finding_groups(cg->findings.v, cg->findings.n, &cp->n_groups);
+	cp->vm->below = (struct view_text){ .lines = &cp->pg->tb, .noun = cp->cm->ops->noun };
 	cp->pg->tb.title_style = CELL_NORMAL;
-	if (change_is_open(cg)) {
-		if (cp->vm->shows_command)
-			batch_command_of_change(cp->pg, cg, cp->fa->cl, cp->vm->connection);
-		end = put_check(cp);
-		if (cg->step == CHANGE_CONFIRMING)
-			put_effect(cp);
-		else
-			put_effect_and_next_step(cp);
-	} else {
+	if (!change_is_open(cg)) {
+		put_title(cp, "");
 		put_progress(cp);
+		return;
 	}
-	str_printf(cp->pg->tb.title, sizeof(cp->pg->tb.title), "%s%s%s%s", cg->findings.words.title,
-		*cluster != '\0' ? " in " : "", cluster, end);
+	group_findings(cp);
+	if (cp->vm->shows_command)
+		batch_command_of_change(cp->pg, cg, cp->fa->cl, cp->vm->connection);
+	put_title(cp, put_check(cp));
+	put_effect(cp);
+	cp->vm->below.closing = closing_of(cp);
 	mem_free(&cp->groups);
 }
 
@@ -420,7 +424,7 @@ static uint64_t digest_of(const struct confirm_page *cp)
 		cp->fa->cl->cluster_id, cp->appraisal[0].s, cp->appraisal[1].s };
 	uint64_t numbers[] = { cg->step, cg->offers_fallback, cg->findings.digest,
 		cp->cm->n_left_out, cp->fa->cl->n_partitions, (uint64_t)cp->pg->width,
-		cp->vm->shows_command };
+		cp->vm->shows_command, cp->fa->ap_gen };
 	uint64_t hash = hash_bytes(HASH_START, numbers, sizeof(numbers));
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
@@ -456,6 +460,7 @@ bool vm_confirm_update(
 	struct confirm_page cp = { &vm->page, vm->page.text, cg, cg->cm, .fa = fa, .vm = vm };
 	uint64_t before = vm->digest;
 
+	vm->cg = cg;
 	strbuf_init(&cp.appraisal[0]);
 	strbuf_init(&cp.appraisal[1]);
 	if (change_is_open(cg) && fa->ap != NULL) {
@@ -465,7 +470,7 @@ bool vm_confirm_update(
 	vm->digest = cg->step != CHANGE_NONE ? digest_of(&cp) : 1;
 	if (vm->digest != before) {
 		page_begin(cp.pg);
-		cp.pg->tb.title[0] = '\0';
+		cp.pg->tb.title[0] = cp.pg->tb.sort_text[0] = '\0';
 		if (cg->step != CHANGE_NONE)
 			put_page(&cp);
 		page_end(cp.pg);
@@ -479,5 +484,4 @@ void vm_confirm_init(struct vm_confirm *vm)
 {
 	vm->digest = 0;
 	page_init(&vm->page, 1);
-	str_printf(vm->page.tb.empty, sizeof(vm->page.tb.empty), "No change is in progress");
 }

@@ -10,12 +10,13 @@
 #include "view/text/topic_facts.h"
 
 static const struct {
-	const char *word, *name, *example;
+	const char *word, *name, *example, *syntax;
 } kinds[] = {
-	[QUERY_LEADER] = { "leader:", "leader", "leader:1" },
-	[QUERY_BROKER] = { "broker:", "broker", "broker:3" },
-	[QUERY_RACK] = { "broker:", "rack", "rack:a" },
-	[QUERY_SIZE] = { "size>", "size", "size>1G" },
+	[QUERY_LEADER] = { "leader:", "leader", "leader:1", "a colon and a broker id" },
+	[QUERY_BROKER] = { "broker:", "broker", "broker:3", "a colon and a broker id" },
+	[QUERY_RACK] = { "broker:", "rack", "rack:a", "a colon and a rack" },
+	[QUERY_SIZE] = { "size>", "size", "size>1G", "> or < and a size" },
+	[QUERY_NEWEST] = { "newest>", "newest record", "newest>90d", "> and an age" },
 };
 
 /* ---- getters ---- */
@@ -145,11 +146,23 @@ static bool read_size(struct condition *cond, const struct query_word *word)
 	return word->sign[0] == '<' || word->sign[0] == '>';
 }
 
+/* A bare number would count as seconds, and nearly every topic would match. */
+static bool read_age(struct condition *cond, const struct query_word *word)
+{
+	bool has_unit = word->value[strspn(word->value, "0123456789.")] != '\0';
+
+	cond->most = INT64_MAX;
+	return (str_same(word->sign, ">") || str_same(word->sign, ">=")) && has_unit &&
+		units_parse_dur(word->value, &cond->least);
+}
+
 static bool read_value(
 	struct condition *cond, const struct query_word *word, const struct cluster *cl)
 {
 	if (word->field == QUERY_SIZE)
 		return read_size(cond, word);
+	if (word->field == QUERY_NEWEST)
+		return read_age(cond, word);
 	if (!word->value[0] || !(str_same(word->sign, ":") || str_same(word->sign, "=")))
 		return false;
 	if (word->field != QUERY_RACK)
@@ -163,7 +176,7 @@ static void name_conditions(struct condition *cond, const struct field *fields)
 {
 	const char *before = " Here you can filter by ";
 
-	for (int kind = QUERY_LEADER; kind <= QUERY_SIZE; kind++) {
+	for (int kind = QUERY_LEADER; kind <= QUERY_NEWEST; kind++) {
 		size_t len = strlen(cond->problem);
 
 		if (!field_of_word(fields, kinds[kind].word))
@@ -224,10 +237,7 @@ void condition_set(struct condition *cond, const struct query_word *word,
 		cond->field = field_of_word(fields, kinds[word->field].word);
 	} else {
 		complain(cond, "Can't read %s. Type %s, for example %s", STR_QUOTE(word->text, 60),
-			word->field == QUERY_SIZE           ? "> or < and a size"
-				: word->field == QUERY_RACK ? "a colon and a rack"
-							    : "a colon and a broker id",
-			kinds[word->field].example);
+			kinds[word->field].syntax, kinds[word->field].example);
 	}
 }
 
@@ -269,7 +279,8 @@ enum verdict condition_test(const struct condition *cond, struct item *it)
 
 	if (value.type == VALUE_IDS)
 		return test_brokers(cond, value);
-	if (value.type == VALUE_BYTES || value.type == VALUE_BYTES_SHORT)
+	if (value.type == VALUE_BYTES || value.type == VALUE_BYTES_SHORT ||
+		value.type == VALUE_NUMBER)
 		return test_size(cond, value);
 	return value.type == VALUE_ABSENT ? VERDICT_NO : VERDICT_UNDECIDED;
 }

@@ -296,6 +296,8 @@ static void add_topic(struct list *list, struct item *it, struct list_rows *out)
 	list->view->n_undecided -= topic->n_undecided;
 	*topic = (struct list_topic){ 0 };
 	it->tp = it->cl->topics[it->at];
+	if (list->type->has_topic && !list->type->has_topic(it))
+		return;
 	if (!list->type->has_partition) {
 		add_topic_row(list, it, out);
 	} else {

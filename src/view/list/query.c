@@ -112,10 +112,10 @@ static uint8_t query_lookup(const char *text)
 /* Takes "broker:3", "size > 1G" or "leader 2" at `at` as one word. Returns its end, or NULL for other text. */
 static const char *query_take_condition(const char *at, struct query_word *qw)
 {
-	static const char *const names[] = { [QUERY_LEADER] = "leader", [QUERY_BROKER] = "broker", [QUERY_RACK] = "rack", [QUERY_SIZE] = "size" };
+	static const char *const names[] = { [QUERY_LEADER] = "leader", [QUERY_BROKER] = "broker", [QUERY_RACK] = "rack", [QUERY_SIZE] = "size", [QUERY_NEWEST] = "newest" };
 	size_t name = strcspn(at, QUERY_SIGNS " \t"), n_sign, n_value;
 	const char *sign = at + name + strspn(at + name, " \t"), *value;
-	enum query_field field = QUERY_SIZE;
+	enum query_field field = QUERY_NEWEST;
 
 	while (field != QUERY_PLAIN && (strlen(names[field]) != name || strncasecmp(at, names[field], name) != 0))
 		field--;

@@ -106,6 +106,7 @@ static void describe(struct view *view)
 	view->page.tb.title_style = CELL_NORMAL;
 	view->page.tb.title_from = view->page.tb.title_styled = 0;
 	view->n_head = view->n_foot = 0;
+	view->text_below = NULL;
 	view->legend = NULL;
 	view->form_fields = NULL;
 	view->n_explained = 0;

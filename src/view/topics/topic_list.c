@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The list of topics, and the fields of `kafops topics`. A row's key is the topic's name. */
+#include <strings.h>
+
 #include "base/minmax.h"
 #include "base/utf8.h"
 #include "core/select/choice.h"
+#include "view/list/activity_fields.h"
 #include "view/list/rate_fields.h"
 #include "view/list/view.h"
 #include "view/list/view_needs.h"
@@ -12,6 +15,8 @@
 #include "view/topics/partition_fields.h"
 
 enum { MINUTE_MS = 60000, STRIP_MIN = 12, STRIP_MAX = 32, ID_COLUMNS = 22 };
+
+#define NO_GROUP "no-group"
 
 static struct value get_partitions(const struct item *it)
 {
@@ -38,6 +43,17 @@ static struct value get_state(const struct item *it)
 	if (it->form == FORM_ORDER)
 		return value_of(VALUE_NUMBER, state == TOPIC_UNKNOWN ? TOPIC_OK : state);
 	return state_value(it, state);
+}
+
+/* Within a state, the topic that is nearest to an outage comes first. */
+static struct value get_order(const struct item *it)
+{
+	enum topic_state state = health_topic(it->tp);
+	int64_t rank = get_state(it).n * (REPLICAS_MAX + 1);
+
+	if (state == TOPIC_UNDER || state == TOPIC_UNDER_MIN)
+		rank += partition_live_isr(topic_worst(it->tp));
+	return value_of(VALUE_NUMBER, rank);
 }
 
 /* How long the state has lasted. Seconds would make a list of unhealthy topics flicker. */
@@ -121,14 +137,17 @@ static const char *doubt(const struct item *it)
 static struct value get_worst_isr(const struct item *it)
 {
 	const struct partition *pt = topic_worst(it->tp);
+	enum cell_style style = CELL_NORMAL;
 	int32_t factor, live;
 
 	if (!pt)
 		return value_unknown();
 	factor = partition_rf(pt);
 	live = partition_live_isr(pt);
-	return value_printf(it, (int64_t)live * (REPLICAS_MAX + 1) - factor, CELL_NORMAL, "%d/%d%s",
-		live, factor, doubt(it));
+	if (live == 1 && factor > 1)
+		style = CELL_WRONG;
+	return value_printf(it, (int64_t)live * (REPLICAS_MAX + 1) - factor, style, "%d/%d%s", live,
+		factor, doubt(it));
 }
 
 static struct value get_leaders(const struct item *it)
@@ -222,6 +241,21 @@ static struct value is_selected(const struct item *it)
 	return value_of(VALUE_BOOL, marks && choice_has(marks, it->tp));
 }
 
+/* The filter or the order uses the newest records or the groups, so both are read and shown. */
+static bool wants_activity(const struct view *view)
+{
+	for (size_t i = 0; i < view->qu.n_words; i++) {
+		const struct query_word *word = &view->qu.words[i];
+		bool is_about_groups = !word->quoted && strcasecmp(word->text, NO_GROUP) == 0;
+
+		if (word->field == QUERY_NEWEST || is_about_groups)
+			return true;
+	}
+	const struct field *by = &view->type->fields[MAX(view->qu.sort_col, 0)];
+
+	return by->get == activity_get_newest || by->get == activity_get_groups;
+}
+
 static const struct field fields[] = {
 	{ topic_get_name, "TOPIC", "topic", FIELD_NAME, .min = 8, .fit = 42, .max = 256,
 		.json = "topic" },
@@ -253,6 +287,10 @@ static const struct field fields[] = {
 		.has_data = view_has_times },
 	{ get_strip, "PARTITIONS", "strip", FIELD_PICTURE, .min = 10, .fit = STRIP_MAX,
 		.need = NEED_NEVER, .width = strip_width },
+	{ activity_get_newest, "NEWEST RECORD", "newest", FIELD_AMOUNT | FIELD_NEEDS_DATA,
+		.min = 13, .has_data = wants_activity, .json = "newest_record_at" },
+	{ activity_get_groups, "GROUPS", "groups", FIELD_RIGHT | FIELD_NEEDS_DATA, .min = 6,
+		.has_data = wants_activity, .json = "groups" },
 	{ get_flagged, .arg = PT_UNDER_MIN, .json = "under_min_isr" },
 	{ get_flagged, .arg = PT_AT_MIN, .json = "at_min_isr" },
 	{ get_flagged, .arg = PT_NOT_PREFERRED, .json = "not_preferred" },
@@ -264,9 +302,12 @@ static const struct field fields[] = {
 	{ is_internal, .json = "internal" },
 	{ rate_is_idle, .word = "idle", "had no writes in the last samples" },
 	{ is_selected, .word = "selected", "is selected" },
+	{ activity_has_no_group, .word = NO_GROUP,
+		"has no consumer group with offsets or members" },
 	LEADER_CONDITION(condition_get_leaders),
 	BROKER_CONDITION(condition_get_replicas),
 	SIZE_CONDITION(get_size),
+	NEWEST_CONDITION(activity_get_age),
 	{ 0 },
 };
 
@@ -357,6 +398,24 @@ static struct column *column_named(struct view *view, const char *name)
 	return view_column_at(view, view_column(view->type, name));
 }
 
+/* The columns that answer the present question get their room first. */
+static void rank_columns(struct view *view)
+{
+	const struct topic_counts *totals = &view->cl->totals;
+
+	if (wants_activity(view)) {
+		column_named(view, "bytes")->need = 1;
+		column_named(view, "partitions")->need = 2;
+		column_named(view, "under_replicated")->need = 5;
+		column_named(view, "offline")->need = 5;
+		column_named(view, "state_for")->need = 6;
+	} else if (topic_count(totals, PT_UNDER) + topic_count(totals, PT_UNDER_MIN) > 0) {
+		column_named(view, "worst_isr")->need = 1;
+	}
+	if (view->qu.sort_col >= 0)
+		view_column_at(view, view->qu.sort_col)->need = 0;
+}
+
 /* The strip comes right after the columns that 80x24 has. */
 static void place_strip(struct view *view)
 {
@@ -385,7 +444,10 @@ static void describe(struct view *view)
 		view_title(view, "not read yet");
 	else
 		title(view);
+	rank_columns(view);
 	place_strip(view);
+	if (wants_activity(view))
+		view_line(view, CELL_DIM, ACTIVITY_LIMITS);
 	view_explain_rates(view);
 	polled_explain(view, POLL_DISKS, "Sizes");
 	polled_explain(view, POLL_REASSIGNING, "Moves");
@@ -430,8 +492,10 @@ static bool filters_changed_selection(struct view *view)
 
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
+	bool has_samples = view->reasons & (CHG_GROUPS | CHG_DISKS);
+
 	return filters_changed_selection(view) || view_conditions_changed(view, ch) ||
-		((view->reasons & (CHG_GROUPS | CHG_DISKS)) && view_needs_all_rates(view));
+		(has_samples && (view_needs_all_rates(view) || wants_activity(view)));
 }
 
 static bool depends_on_all_sizes(const struct view *view)
@@ -445,6 +509,10 @@ static bool depends_on_all_sizes(const struct view *view)
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
 	need_topic_rows(needs, NEED_OFFSETS, view, shown);
+	if (wants_activity(view)) {
+		need_topic_rows(needs, NEED_ACTIVITY, view, shown);
+		need_facts(needs, NEED_ACTIVITY);
+	}
 	if (view_needs_all_rates(view))
 		need_facts(needs, NEED_RATES);
 	if (depends_on_all_sizes(view))
@@ -464,7 +532,7 @@ const struct view_type topic_list = {
 	.opens = &partition_list,
 	.fields = fields,
 	.topic_word = topic_word,
-	.order = get_state,
+	.order = get_order,
 	.order_text = "worst, then name",
 	.tie_text = "name",
 	.style = style,

@@ -44,10 +44,10 @@ static void a_topic_item_has_the_fields_of_design_in_their_order(void **state)
 	assert_answer(fx, &cmd_topics, &opt, true,
 		"{\"topic\":\"legacy.audit\",\"partitions\":2,\"replication_factor\":2,\"mixed_replication\":false,\"under_replicated\":2,\"offline\":0,"
 		"\"under_min_isr\":null,\"at_min_isr\":null,\"not_preferred\":1,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{},\"topic_id\":\"5vJ1kqUqTfW0pJm3c9b2Aw\",\"created_at\":\"2023-11-14T22:13:43.000Z\",\"from\":\"zookeeper\",\"state\":\"under\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
+		"\"overrides\":{},\"topic_id\":\"5vJ1kqUqTfW0pJm3c9b2Aw\",\"created_at\":\"2023-11-14T22:13:43.000Z\",\"from\":\"zookeeper\",\"state\":\"under\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null,\"newest_record_at\":null,\"groups\":null}\n"
 		"{\"topic\":\"orders\",\"partitions\":3,\"replication_factor\":3,\"mixed_replication\":false,\"under_replicated\":0,\"offline\":0,"
 		"\"under_min_isr\":0,\"at_min_isr\":0,\"not_preferred\":0,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{\"min.insync.replicas\":\"2\"},\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"ok\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n");
+		"\"overrides\":{\"min.insync.replicas\":\"2\"},\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"ok\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null,\"newest_record_at\":null,\"groups\":null}\n");
 	fixture_free(&fx);
 }
 
@@ -92,7 +92,7 @@ static void a_partition_without_leader_is_offline_and_under_min_isr(void **state
 	assert_answer(fx, &cmd_topics, &opt, true,
 		"{\"topic\":\"tmp-load-01\",\"partitions\":1,\"replication_factor\":1,\"mixed_replication\":false,\"under_replicated\":0,\"offline\":1,"
 		"\"under_min_isr\":1,\"at_min_isr\":null,\"not_preferred\":1,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:46.000Z\",\"from\":\"zookeeper\",\"state\":\"offline\",\"size_bytes_known\":null,\"records_per_s\":0,\"bytes_per_s\":0}\n");
+		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:46.000Z\",\"from\":\"zookeeper\",\"state\":\"offline\",\"size_bytes_known\":null,\"records_per_s\":0,\"bytes_per_s\":0,\"newest_record_at\":null,\"groups\":null}\n");
 	assert_answer(fx, &cmd_describe, &opt, true,
 		"{\"topic\":\"tmp-load-01\",\"partition\":0,\"leader\":-1,\"leader_epoch\":5,\"replicas\":[4],\"isr\":[4],\"adding_replicas\":[],"
 		"\"removing_replicas\":[],\"offline_replicas\":[4],\"under_replicated\":false,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"offline\",\"waiting_for\":[4],\"records_per_s\":0,\"bytes_per_s\":0}\n");
@@ -270,10 +270,10 @@ static void what_is_unreadable_is_null_with_a_warning(void **state)
 	assert_answer(fx, &cmd_topics, &opt, true,
 		"{\"topic\":\"orders\",\"partitions\":3,\"replication_factor\":3,\"mixed_replication\":false,\"under_replicated\":null,\"offline\":null,"
 		"\"under_min_isr\":null,\"at_min_isr\":null,\"not_preferred\":null,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":null,\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
+		"\"overrides\":null,\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null,\"newest_record_at\":null,\"groups\":null}\n"
 		"{\"topic\":\"payments.eu\",\"partitions\":null,\"replication_factor\":null,\"mixed_replication\":null,\"under_replicated\":null,\"offline\":null,"
 		"\"under_min_isr\":null,\"at_min_isr\":null,\"not_preferred\":null,\"deleting\":false,\"moving\":null,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:38.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
+		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:38.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null,\"newest_record_at\":null,\"groups\":null}\n"
 		"! orders: can't read the topic's overrides: no permission to read it\n"
 		"! orders partition 1: can't read the partition's state: no permission to read it\n"
 		"! payments.eu: can't read the topic's node: expected an object, found an array\n");

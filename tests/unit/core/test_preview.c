@@ -92,14 +92,16 @@ static void look(struct bench *be, const char *typed)
 	previewer_look(be->pv, typed, is_late, be, &be->pr);
 }
 
-/* The first names that would be marked, with a blank between. */
-static void assert_first(const struct bench *be, const char *expected)
+/* The names that would be marked, with a blank between. */
+static void assert_listed(const struct bench *be, const char *expected)
 {
+	const struct cluster *cl = fixture_cluster(be->fx);
 	struct strbuf sb;
 
 	strbuf_init(&sb);
-	for (size_t i = 0; i < be->pr.n_first; i++)
-		strbuf_printf(&sb, "%s%s", i ? " " : "", be->pr.first[i]);
+	for (size_t i = 0; i < be->pr.n_topics; i++)
+		if (be->pr.roles[i] == PREVIEW_NEW)
+			strbuf_printf(&sb, "%s%s", sb.len ? " " : "", cl->topics[i]->name);
 	assert_string_equal(sb.s, expected);
 	strbuf_fini(&sb);
 }
@@ -142,8 +144,7 @@ static void a_look_counts_what_would_be_marked_and_tells_the_rest(void **state)
 	assert_int_equal(be->pr.takes.replicas, 6);
 	assert_int_equal(be->pr.takes.bytes, 166);
 	assert_true(be->pr.takes.is_whole);
-	assert_int_equal(be->pr.cluster_partitions, 7);
-	assert_first(be, "__consumer_offsets team12.a team12.b team12.ledger team12.old");
+	assert_listed(be, "__consumer_offsets team12.a team12.b team12.ledger team12.old");
 	assert_struck(be, "D skips 1 internal (__consumer_offsets), 1 protected (team12.ledger), 1 already queued (team12.old)");
 	bench_free(&be);
 }
@@ -207,13 +208,13 @@ static void what_changes_shows_in_the_next_look(void **state)
 	ch = model_changes(be->fx->md);
 	assert_true(previewer_update(be->pv, &ch));
 	previewer_look(be->pv, "team12.*", is_late, be, &be->pr);
-	assert_first(be, "team12.a team12.b team12.ledger team12.old");
+	assert_listed(be, "team12.a team12.b team12.ledger team12.old");
 	assert_struck(be, "D skips 2 already queued (team12.b, team12.old)");
 	fixture_children(be->fx, "/brokers/topics", (const char *const[]){ "team12.a", NULL });
 	ch = model_changes(be->fx->md);
 	assert_true(previewer_update(be->pv, &ch));
 	previewer_look(be->pv, "team12.*", is_late, be, &be->pr);
-	assert_first(be, "team12.a");
+	assert_listed(be, "team12.a");
 	bench_free(&be);
 }
 
@@ -296,61 +297,6 @@ static void a_star_that_was_meant_as_any_text_is_called_out(void **state)
 	bench_free(&be);
 }
 
-/* ---- names in part ---------------------------------------------------------------------------- */
-
-/* "3 team13.events. (first to last)", a line each. */
-static void assert_stems(struct bench *be, const char *typed, const char *expected)
-{
-	struct strbuf sb;
-
-	look(be, typed);
-	strbuf_init(&sb);
-	for (size_t i = 0; i < be->pr.n_stems; i++) {
-		const struct preview_stem *st = &be->pr.stems[i];
-
-		strbuf_printf(&sb, "%zu %.*s (%s to %s)\n", st->n, (int)st->len, st->first, st->first, st->last);
-	}
-	assert_string_equal(sb.s, expected);
-	strbuf_fini(&sb);
-}
-
-static void names_that_differ_from_the_rest_in_their_stem_stand_first(void **state)
-{
-	struct bench *be = bench_of_names((const char *const[]){ "team13.events.a", "team13.events.b", "team13.events.c", "team13.evidence", "team14.ev0", "team14.ev1",
-		"team14.eve", NULL });
-
-	assert_stems(be, "team13.*", "1 team13.evidence (team13.evidence to team13.evidence)\n3 team13.events. (team13.events.a to team13.events.c)\n");
-	assert_stems(be, "team14.*", "1 team14.eve (team14.eve to team14.eve)\n2 team14.ev (team14.ev0 to team14.ev1)\n");
-	assert_stems(be, ".*", "3 team14. (team14.ev0 to team14.eve)\n4 team13. (team13.events.a to team13.evidence)\n");
-	assert_stems(be, "team13.evidence", "");
-	assert_stems(be, "team13.events.*", "1 team13.events.a (team13.events.a to team13.events.a)\n1 team13.events.b (team13.events.b to team13.events.b)\n"
-		"1 team13.events.c (team13.events.c to team13.events.c)\n");
-	assert_stems(be, "nobody", "");
-	bench_free(&be);
-}
-
-static void of_many_names_the_first_and_the_last_are_kept(void **state)
-{
-	char text[41][8];
-	const char *names[42] = { NULL };
-	struct bench *be;
-
-	for (size_t i = 0; i < 41; i++) {
-		str_printf(text[i], sizeof(text[i]), "%c%02zu", (char)('a' + i % 26), i);
-		names[i] = text[i];
-	}
-	be = bench_of_names(names);
-	look(be, ".*");
-	assert_int_equal(be->pr.n_first, PREVIEW_FIRST);
-	assert_int_equal(be->pr.n_last, PREVIEW_LAST);
-	assert_string_equal(be->pr.last[PREVIEW_LAST - 1], "z25");
-	assert_int_equal(be->pr.n_stems, 0); /* too many */
-	look(be, "[ab].*");
-	assert_int_equal(be->pr.n_first, 4);
-	assert_int_equal(be->pr.n_last, 0);
-	bench_free(&be);
-}
-
 /* ---- bad input ------------------------------------------------------------------------------- */
 
 static void a_bad_pattern_says_where_and_why_and_marks_nothing(void **state)
@@ -412,7 +358,7 @@ static void names_with_metacharacters_are_names(void **state)
 	look(be, "a.b");
 	assert_int_equal(be->pr.takes.topics, 4);
 	look(be, "a\\+b");
-	assert_first(be, "a+b");
+	assert_listed(be, "a+b");
 	bench_free(&be);
 }
 
@@ -421,8 +367,7 @@ static void a_stray_blank_changes_nothing(void **state)
 	struct bench *be = bench_new(team_tree);
 
 	look(be, " team12.a , team13.a ");
-	assert_first(be, "team12.a team13.a");
-	assert_string_equal(be->pr.prepared, "team12.a|team13.a");
+	assert_listed(be, "team12.a team13.a");
 	bench_free(&be);
 }
 
@@ -468,7 +413,7 @@ static void case_dot_points_out_that_a_dot_is_any_character(void **state)
 	struct bench *be = bench_of_case("RX-03-dot.rx", typed, sizeof(typed));
 
 	look(be, typed);
-	assert_first(be, "payments.eu paymentsXeu payments_eu");
+	assert_listed(be, "payments.eu paymentsXeu payments_eu");
 	assert_string_equal(be->pr.hint, "A dot matches any character, so `payments.eu` also matches `paymentsXeu`. Type payments\\.eu for that topic alone");
 	bench_free(&be);
 }
@@ -479,7 +424,7 @@ static void case_escaped_dot_takes_one(void **state)
 	struct bench *be = bench_of_case("RX-04-dot-escaped.rx", typed, sizeof(typed));
 
 	look(be, typed);
-	assert_first(be, "payments.eu");
+	assert_listed(be, "payments.eu");
 	assert_string_equal(be->pr.hint, "");
 	bench_free(&be);
 }
@@ -491,7 +436,7 @@ static void case_internal_by_prefix_leaves_an_ordinary_topic(void **state)
 
 	look(be, typed);
 	assert_int_equal(be->pr.n_match, 3);
-	assert_first(be, "__audit_app __consumer_offsets __transaction_state");
+	assert_listed(be, "__audit_app __consumer_offsets __transaction_state");
 	assert_struck(be, "D skips 2 internal (__consumer_offsets, __transaction_state)");
 	bench_free(&be);
 }
@@ -529,8 +474,6 @@ UNIT_MAIN()
 		cmocka_unit_test(a_part_alone_says_how_to_take_what_has_it),
 		cmocka_unit_test(a_star_is_called_out_although_the_pattern_matches),
 		cmocka_unit_test(a_star_that_was_meant_as_any_text_is_called_out),
-		cmocka_unit_test(names_that_differ_from_the_rest_in_their_stem_stand_first),
-		cmocka_unit_test(of_many_names_the_first_and_the_last_are_kept),
 		cmocka_unit_test(a_bad_pattern_says_where_and_why_and_marks_nothing),
 		cmocka_unit_test(a_name_that_is_too_much_ends_the_look_at_once),
 		cmocka_unit_test(a_late_look_is_cut_off_and_marks_nothing),

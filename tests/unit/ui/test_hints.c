@@ -190,6 +190,13 @@ static void put_words(struct strbuf *out, const char *text)
 		strbuf_printf(out, "%s ", text + strspn(text, " "));
 }
 
+static void put_text_below(struct strbuf *out, const struct view_text *below)
+{
+	for (size_t i = 0; below->lines && i < below->lines->n_rows; i++)
+		put_words(out, table_row(below->lines, i, co.ar).cells[1].text);
+	put_words(out, below->closing.text);
+}
+
 static const char *text_of(const struct screen *sc)
 {
 	const struct table *tb = screen_table(sc);
@@ -207,6 +214,8 @@ static const char *text_of(const struct screen *sc)
 			put_words(&text, row.cells[k].text);
 	}
 	put_words(&text, tb->n_rows == 0 ? tb->empty : NULL);
+	if (sc->view->text_below)
+		put_text_below(&text, sc->view->text_below);
 	put_words(&text, sc->view->legend);
 	for (size_t i = 0; i < sc->view->n_foot; i++)
 		put_words(&text, sc->view->foot[i].text);

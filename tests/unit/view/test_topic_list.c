@@ -64,13 +64,13 @@ static void fixture_a_at_80_columns(void **state)
 	assert_string_equal(view_table(vm)->title, "2 partitions under-replicated; broker 5 down since 22:13:22 or earlier; 6 topics, 11 partitions");
 	assert_string_equal(view_table(vm)->sort_text, "worst, then name");
 	assert_text(vm, 80,
-		"  TOPIC              PARTS  RF  STATE        FOR  URP OFFL     SIZE  AGE\n"
-		"  legacy.audit           2   2  under          ?    2    0        ?  13s\n"
-		"  __consumer_offsets     2   3  ok             -    0    0        ?   8s\n"
-		"  orders                 3   3  ok             -    0    0        ?  22s\n"
-		"  payments.eu            2   2  ok             -    0    0        ?  18s\n"
-		"  payments_eu            1   2  ok             -    0    0        ?  15s\n"
-		"  tmp-load-01            1   1  ok             -    0    0        ?  10s\n");
+		"  TOPIC              PARTS  RF  STATE        FOR  URP OFFL     SIZE WORST ISR\n"
+		"  legacy.audit           2   2  under          ?    2    0        ?       1/2\n"
+		"  __consumer_offsets     2   3  ok             -    0    0        ?       3/3\n"
+		"  orders                 3   3  ok             -    0    0        ?       3/3\n"
+		"  payments.eu            2   2  ok             -    0    0        ?       2/2\n"
+		"  payments_eu            1   2  ok             -    0    0        ?       2/2\n"
+		"  tmp-load-01            1   1  ok             -    0    0        ?       1/1\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -135,10 +135,10 @@ static void what_is_not_read_yet_is_a_question_mark(void **state)
 	fixture_znode(fx, "/brokers/topics/b", "{\"version\":1,\"partitions\":{\"0\":[1,2],\"1\":[2,1]}}");
 	set_state(fx, "b", 0, 1, "1");
 	update(vm, fx, &qu);
-	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
-		"  b            2   2  under          ?   1?    ?\n"
-		"  a            ?   ?  ?              ?    ?    ?\n");
+	assert_text(vm, 60,
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL WORST ISR\n"
+		"  b            2   2  under          ?   1?    ?      1/2?\n"
+		"  a            ?   ?  ?              ?    ?    ?         ?\n");
 	memset(&ro, 0, sizeof(ro));
 	view_table(vm)->fill(view_table(vm), 1, &ro, ar);
 	assert_int_equal(ro.cells[1].style, CELL_DIM);
@@ -159,10 +159,10 @@ static void an_unreadable_topic_is_shown_as_such(void **state)
 	fixture_znode(fx, "/brokers/topics/good", "{\"version\":1,\"partitions\":{\"0\":[1]}}");
 	fixture_unreadable(fx, "/brokers/topics/good/partitions/0/state", "no permission to read it");
 	update(vm, fx, &qu);
-	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
-		"  bad          ?   ?  unreadable     ?    ?    ?\n"
-		"  good         1   1  unreadable     ?    ?    ?\n");
+	assert_text(vm, 60,
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL     SIZE\n"
+		"  bad          ?   ?  unreadable     ?    ?    ?        ?\n"
+		"  good         1   1  unreadable     ?    ?    ?        ?\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -182,10 +182,10 @@ static void without_the_list_of_brokers_nothing_is_well(void **state)
 	set_state(fx, "b", 1, -1, "1");
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->title, "1 partition offline; 1 under min ISR; 2 topics, 3 partitions");
-	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
-		"  b            2   1  offline        ?    0   1?\n"
-		"  a            1   1  ?              ?    0    ?\n");
+	assert_text(vm, 60,
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL WORST ISR\n"
+		"  b            2   1  offline        ?    0   1?       0/1\n"
+		"  a            1   1  ?              ?    0    ?       1/1\n");
 	set_state(fx, "b", 1, 1, "1");
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->title, "2 topics, 3 partitions");
@@ -272,9 +272,9 @@ static void for_is_the_time_of_the_state_that_is_named(void **state)
 	set_state(fx, "a", 0, 1, "1");
 	fx->at += 300 * 1000;
 	update(vm, fx, &qu);
-	assert_text(vm, 50,
-		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL\n"
-		"  a            1   3  under-min     5m    1    0\n");
+	assert_text(vm, 60,
+		"  TOPIC    PARTS  RF  STATE        FOR  URP OFFL WORST ISR\n"
+		"  a            1   3  under-min     5m    1    0       1/3\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -305,7 +305,8 @@ static void sorting_by_each_column_keeps_unknown_last(void **state)
 			assert_int_equal(tb->n_rows, 4);
 			/* c is known by name alone; a name, a state and overrides it has; d is well, for no time; sizes nobody told. */
 			if (strcmp(tb->cols[col].name, "topic") && strcmp(tb->cols[col].name, "state") && !tb->cols[col].is_picture && strcmp(tb->cols[col].name, "overrides") &&
-			    strcmp(tb->cols[col].name, "state_for") && strcmp(tb->cols[col].name, "bytes") && !strstr(tb->cols[col].name, "_per_s"))
+			    strcmp(tb->cols[col].name, "state_for") && strcmp(tb->cols[col].name, "bytes") && !strstr(tb->cols[col].name, "_per_s") &&
+			    strcmp(tb->cols[col].name, "newest") && strcmp(tb->cols[col].name, "groups"))
 				assert_string_equal(tb->key(tb, 3), "c");
 		}
 	view_free(&vm);

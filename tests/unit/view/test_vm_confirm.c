@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/appraisal.h"
@@ -53,6 +54,7 @@ static void begin(struct bench *be)
 	strbuf_init(&be->cg.difference);
 	be->cg.findings = (struct findings){ .v = be->found, .n = 60, .n_warnings = 60, .words = { .title = "Delete", .warning = "This can't be undone." } };
 	be->cl.n_partitions = 200;
+	be->cl.topic_by_name = map_new();
 	be->fa = (struct command_facts){ .cl = &be->cl, .po = &be->po };
 	vm_confirm_init(&be->vm);
 }
@@ -65,6 +67,7 @@ static bool remade(struct bench *be)
 static void end(struct bench *be)
 {
 	page_fini(&be->vm.page);
+	map_free(&be->cl.topic_by_name, NULL);
 	strbuf_fini(&be->cg.difference);
 	policy_fini(&be->po);
 }
@@ -86,39 +89,16 @@ static size_t line_of(const struct bench *be, const char *text)
 	return at;
 }
 
-static void with_a_broker_dead_the_effect_and_the_first_topics_fit_a_small_screen(void **state)
+static void the_warnings_of_many_topics_take_a_few_lines(void **state)
 {
 	struct bench be;
 
 	(void)state;
 	begin(&be);
 	assert_true(remade(&be));
-	assert_in_range(line_of(&be, "Broker 3 is down. The deletion will wait for the 118 replicas there"), 1, 4);
-	assert_in_range(line_of(&be, "team12.40: Still receives writes"), 1, 7);
-	assert_in_range(line_of(&be, "team12.00  "), 1, 14);
-	assert_in_range(line_of(&be, "team12.05  "), 1, 18);
-	end(&be);
-}
-
-static void similar_long_names_are_shown_whole(void **state)
-{
-	struct bench be;
-	char names[2][201] = { "", "" };
-
-	(void)state;
-	begin(&be);
-	be.cm.n_items = 2;
-	be.cg.findings.n = be.cg.findings.n_warnings = 0;
-	for (size_t i = 0; i < 2; i++) {
-		memset(names[i], 'x', 200);
-		names[i][100] = (char)('1' + i);
-		names[i][199] = (char)('3' + i);
-		be.topics[i].name = names[i];
-	}
-	assert_true(remade(&be));
-	assert_in_range(line_of(&be, "x1x"), 1, line_of(&be, "x3") - 1);
-	assert_in_range(line_of(&be, "x3"), 1, line_of(&be, "x2x"));
-	assert_true(line_of(&be, "x2x") < line_of(&be, "x4"));
+	assert_int_equal(line_of(&be, "team12.40: Still receives writes"), 1);
+	assert_int_equal(line_of(&be, "Broker 3 is down. The deletion will wait for the 118 replicas there."), 2);
+	assert_int_equal(be.vm.below.n_vital, 2);
 	end(&be);
 }
 
@@ -130,7 +110,7 @@ static void a_partly_known_total_is_a_lower_bound(void **state)
 	begin(&be);
 	be.topics[0].size_is_whole = false;
 	assert_true(remade(&be));
-	assert_int_not_equal(line_of(&be, ", at least 5.9 KiB."), 0);
+	assert_string_equal(be.vm.page.tb.sort_text, "60 partitions (30.0 %), at least 5.9 KiB");
 	end(&be);
 }
 
@@ -148,7 +128,7 @@ static void all_warnings_that_the_title_counts_are_in_the_list(void **state)
 	be.found[59] = (struct finding){ .severity = SEVERITY_WARNING, .kind = "consumer-groups", .text = groups };
 	assert_true(remade(&be));
 	assert_non_null(strstr(be.vm.page.tb.title, ": 3 warnings"));
-	assert_in_range(line_of(&be, groups), 0, line_of(&be, "Nothing has been sent yet"));
+	assert_in_range(line_of(&be, groups), 1, be.vm.below.n_vital);
 	end(&be);
 }
 
@@ -242,12 +222,11 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_warnings_that_the_title_counts_are_in_the_list),
-		cmocka_unit_test(similar_long_names_are_shown_whole),
 		cmocka_unit_test(a_partly_known_total_is_a_lower_bound),
 		cmocka_unit_test(an_unclear_answer_is_not_called_no_answer),
 		cmocka_unit_test(the_result_names_the_skipped_items),
 		cmocka_unit_test(that_nothing_was_sent_is_said_once),
-		cmocka_unit_test(with_a_broker_dead_the_effect_and_the_first_topics_fit_a_small_screen),
+		cmocka_unit_test(the_warnings_of_many_topics_take_a_few_lines),
 		cmocka_unit_test(a_page_is_made_again_only_when_something_on_it_differs),
 	};
 

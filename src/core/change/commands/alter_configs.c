@@ -378,7 +378,6 @@ const struct command_ops command_alter_configs = {
 	.done = "changed",
 	.afterwards = "To undo that, {undo-config}.",
 	.undo_subject = "change of this topic's config",
-	.detail_columns = 30,
 	.forecast = forecast,
 	.needs = needs,
 	.complete = complete,

@@ -264,7 +264,6 @@ const struct command_ops command_rescue = {
 	.view = "rescue",
 	.noun = "partition",
 	.done = "rescued",
-	.detail_columns = 44,
 	.needs = needs,
 	.check = check,
 	.words = words,

@@ -386,7 +386,6 @@ const struct command_ops command_reset_offsets = {
 	.done = "reset",
 	.afterwards = "Start the consumers again.",
 	.undo_subject = "reset of this group",
-	.detail_columns = 44,
 	.reads_again = true,
 	.adapt_undo = reset_adapt_undo,
 	.needs = needs,

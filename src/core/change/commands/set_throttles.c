@@ -173,7 +173,6 @@ const struct command_ops command_set_throttles = {
 	.can_deselect = true,
 	.inverse = &command_set_throttles,
 	.has_no_keys = true,
-	.detail_columns = 24, /* two rates */
 	.view = "throttles",
 	.noun = "throttle",
 	.done = "changed",

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "batch/activity.h"
+
+#include "batch/groups.h"
+#include "batch/wait.h"
+#include "core/groups/readers.h"
+#include "core/rounds/activity.h"
+#include "view/list/activity_fields.h"
+
+enum { LOOK_EVERY_MS = 1000 }; /* not every event wakes a batch command */
+
+bool batch_wants_activity(const struct batch_job *job)
+{
+	return job->opt->value[OPT_OLDER_THAN] != NULL || job->opt->without_groups;
+}
+
+/* The configs show which topics have an owner. */
+static size_t count_pending_configs(const struct batch_job *job)
+{
+	if (poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
+		return 0;
+	return session_count_configs(job->world.ss, NULL).n_unread;
+}
+
+/* Many topics take many rounds, so --timeout limits only the time without an answer. */
+static void await_dates(struct batch_job *job)
+{
+	mono_ms deadline = batch_deadline(job, job->opt->timeout);
+	wall_ms answered = job->cl->traffic->answered;
+	size_t n_configs = 0;
+
+	do {
+		bool has_news = job->cl->traffic->answered.ms != answered.ms ||
+			count_pending_configs(job) != n_configs;
+
+		if (has_news)
+			deadline = batch_deadline(job, job->opt->timeout);
+		answered = job->cl->traffic->answered;
+		n_configs = count_pending_configs(job);
+		if (n_configs + activity_count_pending(job->cl, session_needs(job->world.ss)) == 0)
+			break;
+	} while (batch_wait(job, deadline, LOOK_EVERY_MS));
+	batch_date_answer(job);
+}
+
+bool batch_read_activity(struct batch_job *job)
+{
+	if (!batch_wants_activity(job))
+		return true;
+	if (job->opt->from == FROM_ZOOKEEPER) {
+		batch_fail(
+			job, "dates and groups come from the brokers. Leave out --from zookeeper");
+		return false;
+	}
+	if (!batch_read_round(job, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY }))
+		return false;
+	struct need need = batch_need(job, NEED_OFFSETS);
+
+	need.facts = NEED_ACTIVITY;
+	if (need.n_topics == 0)
+		return true;
+	session_need(job->world.ss, job, need);
+	await_dates(job);
+	return !job->loop.signal;
+}
+
+static enum verdict is_old(const struct batch_job *job, const struct item *it)
+{
+	struct value age = activity_get_age(it);
+
+	if (age.type == VALUE_UNKNOWN)
+		return VERDICT_UNDECIDED;
+	return age.type == VALUE_NUMBER && age.n >= job->opt->older_than ? VERDICT_YES : VERDICT_NO;
+}
+
+static enum verdict has_no_group(const struct item *it)
+{
+	struct value has_none = activity_has_no_group(it);
+
+	if (has_none.type == VALUE_UNKNOWN)
+		return VERDICT_UNDECIDED;
+	return has_none.n ? VERDICT_YES : VERDICT_NO;
+}
+
+enum verdict batch_is_candidate(struct batch_job *job, const struct topic *tp)
+{
+	struct item it = { .cl = job->cl, .now = job->now, .ar = job->ar, .tp = tp };
+	enum verdict by_date = job->opt->value[OPT_OLDER_THAN] ? is_old(job, &it) : VERDICT_YES;
+	enum verdict by_groups = job->opt->without_groups ? has_no_group(&it) : VERDICT_YES;
+
+	if (by_date == VERDICT_NO || by_groups == VERDICT_NO)
+		return VERDICT_NO;
+	return by_date == VERDICT_YES ? by_groups : by_date;
+}
+
+/* NULL: the groups don't matter, or all are known. */
+static const char *why_groups_are_unknown(const struct batch_job *job)
+{
+	const struct traffic *tr = job->cl->traffic;
+
+	if (!job->opt->without_groups || tr->has_all_readers)
+		return NULL;
+	for (size_t i = 0; i < tr->n_groups; i++)
+		if (tr->groups[i]->failure)
+			return tr->groups[i]->failure;
+	return traffic_why_incomplete(tr);
+}
+
+void batch_explain_activity(struct batch_job *job, size_t n_unknown)
+{
+	if (!batch_wants_activity(job))
+		return;
+	batch_note(job, ACTIVITY_LIMITS);
+	if (n_unknown == 0)
+		return;
+	const char *topics = str_counted(job->ar, n_unknown, "topic");
+	const char *why = why_groups_are_unknown(job);
+
+	job->is_undecided = true;
+	if (why)
+		batch_warn(
+			job, "left out %s, because kafops can't read all groups: %s", topics, why);
+	else
+		batch_warn(job, "left out %s whose newest record or config is unknown", topics);
+}
