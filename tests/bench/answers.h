@@ -27,6 +27,7 @@ struct answers {
 	int64_t old_topics;      /* the first ones, which use two thirds of each rack. Needs new_brokers */
 	int64_t groups;          /* each has read 20 partitions of a topic to their end */
 	int64_t writes;          /* records a second, to each partition */
+	int64_t newest_ms;       /* the date of each last record; 0: records have no dates */
 	int64_t written;         /* to each partition so far */
 };
 

@@ -123,6 +123,19 @@ void answers_commits(const struct answers *an, struct wire_writer *wr, struct wi
 	wire_put_tags(wr);
 }
 
+/* The records are one second apart. */
+static void put_search(const struct answers *an, struct wire_writer *wr, int64_t time)
+{
+	int64_t last = FIRST_END + an->written - 1;
+	int64_t n_later = (an->newest_ms - time) / 1000;
+	bool is_found = time <= an->newest_ms;
+
+	if (n_later > last)
+		n_later = last;
+	wire_put_i64(wr, is_found ? an->newest_ms - n_later * 1000 : -1);
+	wire_put_i64(wr, is_found ? last - n_later : -1);
+}
+
 static void put_offset(
 	const struct answers *an, struct wire_writer *wr, struct wire_reader *request)
 {
@@ -131,6 +144,10 @@ static void put_offset(
 
 	wire_put_i32(wr, partition);
 	wire_put_i16(wr, 0);
+	if (an->newest_ms > 0 && time >= 0) {
+		put_search(an, wr, time);
+		return;
+	}
 	wire_put_i64(wr, -1); /* timestamp */
 	wire_put_i64(wr, time == EARLIEST ? 0 : FIRST_END + an->written);
 }

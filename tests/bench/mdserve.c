@@ -4,7 +4,7 @@
  * asks at once, mostly from bytes made once (tests/bench/answers). So what is measured is the console.
  *
  *   mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N]
- *           [--writes RECORDS-A-SECOND] [--old-topics N] [--prefix TEXT]
+ *           [--writes RECORDS-A-SECOND] [--old-topics N] [--prefix TEXT] [--newest-ms TIME]
  *
  * MODE is `answering`, or `refusing`: the ports are reserved, and connections are refused.
  * After SIGUSR1, the answers to DescribeLogDirs wait for SIGUSR2.
@@ -382,6 +382,7 @@ static void options(int argc, char **argv)
 		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 100000 }, { "--groups", &sv.an.groups, 100000 },
 		{ "--brokers", &sv.an.brokers, BROKERS_MAX }, { "--new-brokers", &sv.an.new_brokers, BROKERS_MAX },
 		{ "--writes", &sv.an.writes, 100000 }, { "--old-topics", &sv.an.old_topics, 100000 },
+		{ "--newest-ms", &sv.an.newest_ms, INT64_MAX },
 	};
 	const char *mode = argc > 1 ? argv[1] : "";
 
@@ -398,7 +399,7 @@ static void options(int argc, char **argv)
 				ok = str_to_i64(argv[i + 1], 1, numbers[k].most, numbers[k].v);
 		if (!ok)
 			die("usage: mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N] "
-			"[--writes N] [--old-topics N] [--prefix TEXT]");
+			"[--writes N] [--old-topics N] [--prefix TEXT] [--newest-ms TIME]");
 	}
 }
 

@@ -79,10 +79,12 @@ def compare_with_peer(row, peer, ours, theirs):
 
 def judge(name, kind, samples, peer=None):
     """`samples` has a list for OURS, RELEASE and the peer's name, with one value for each turn."""
-    ours, release = samples[OURS], samples[RELEASE]
+    ours, release = samples[OURS], samples.get(RELEASE, [])  # the release may lack the feature
     assert all(value > 0 for value in ours + release), f"{name}: nothing was measured"
-    row = Row(name, value=f"{number(median(ours))} {kind.unit}", to_release=f"{ratio(ours, release):.2f}")
-    if kind.limit:
+    row = Row(name, value=f"{number(median(ours))} {kind.unit}")
+    if release:
+        row.to_release = f"{ratio(ours, release):.2f}"
+    if release and kind.limit:
         check(row, WORSE_THAN_RELEASE, ours, [old * kind.limit + kind.slack for old in release])
     if peer:
         compare_with_peer(row, peer, ours, samples[peer.name])
