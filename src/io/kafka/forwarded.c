@@ -73,7 +73,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	call_report(fw->kc, &call, &result);
 }
 
-/* The time of the last answer of the fastest broker. */
+/* The time of the last answer of the fastest broker; -1: none has answered. */
 static dur_ms link_delay(const struct kclient *kc)
 {
 	dur_ms least = -1;
@@ -81,7 +81,7 @@ static dur_ms link_delay(const struct kclient *kc)
 	for (size_t i = 0; i < kc->n_links; i++)
 		if (kc->links[i]->state == LINK_UP)
 			least = dur_sooner(least, kc->links[i]->latency);
-	return dur_longer(least, 0);
+	return least;
 }
 
 static dur_ms deadline(const struct forwarded *fw)
@@ -183,18 +183,35 @@ static struct klink *choose_link(const struct forwarded *fw)
 	return best;
 }
 
+/* Until a listed broker has answered, only the bootstrap server shows how slow the link is. */
+static dur_ms round_trip(const struct forwarded *fw)
+{
+	const struct klink *used = klink_find(fw->kc, fw->broker);
+	dur_ms delay = link_delay(fw->kc);
+
+	return delay < 0 && used ? used->latency : delay;
+}
+
 /* By then, working controllers have answered, and have written a tick. {0}: no request waits. */
 static mono_ms late_at(const struct forwarded *fw)
 {
 	if (!fw->kc->is_kraft || fw->sent.n == 0)
 		return (mono_ms){ 0 };
-	return (mono_ms){ fw->sent.v[0].sent.ms + TICK_MOST_MS + 2 * link_delay(fw->kc) };
+	return (mono_ms){ fw->sent.v[0].sent.ms + TICK_MOST_MS + round_trip(fw) };
 }
 
 /* The brokers have had the time to report their offsets since then. */
 static mono_ms compares_at(const struct forwarded *fw)
 {
-	return (mono_ms){ late_at(fw).ms + SLOW_ANSWER_MS + link_delay(fw->kc) };
+	return (mono_ms){ late_at(fw).ms + SLOW_ANSWER_MS + 2 * round_trip(fw) };
+}
+
+static bool is_ahead(const struct forwarded *fw, const struct klink *other)
+{
+	const struct klink *used = klink_find(fw->kc, fw->broker);
+	int64_t own = MAX(kconn_applied_offset(fw->conn), used ? used->applied : -1);
+
+	return other && own >= 0 && other->applied > own;
 }
 
 /* Rules F2 and F3 of core/cluster/rules.md. */
@@ -207,13 +224,10 @@ static void leave_lagging_broker(struct forwarded *fw)
 	for (size_t i = 0; i < kc->n_links; i++)
 		if (kc->links[i]->applied_asked.ms < late_at(fw).ms)
 			kasks_ping(kc->links[i]);
-	const struct klink *used = klink_find(kc, fw->broker), *other = choose_link(fw);
-	int64_t own = MAX(kconn_applied_offset(fw->conn), used ? used->applied : -1);
-
-	if (kc->now.ms < compares_at(fw).ms || !other || own < 0 || other->applied <= own)
+	if (kc->now.ms < compares_at(fw).ms || !is_ahead(fw, choose_link(fw)))
 		return;
 	disconnect(fw);
-	connect_broker(fw, other);
+	connect_broker(fw, choose_link(fw));
 }
 
 /* Rule F4. A bootstrap server has no link that could show whether it works. */
@@ -222,7 +236,7 @@ static bool blames_controllers(const struct forwarded *fw)
 	const struct klink *used = klink_find(fw->kc, fw->broker), *other = choose_link(fw);
 	mono_ms late = late_at(fw);
 
-	if (!used || !other || !late.ms || fw->kc->now.ms < compares_at(fw).ms)
+	if (!used || !other || !late.ms || is_ahead(fw, other))
 		return false;
 	bool has_answered = used->state == LINK_NONE || used->last_answer.ms >= late.ms;
 

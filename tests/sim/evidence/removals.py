@@ -71,7 +71,7 @@ REMOVALS = {
     "Q10": never(KRAFT, "slot == sched->kraft.quorum && is_offset_readable(sched)"),
     "F1": without(FORWARDED, "where.lookup_timeout_ms = where.ready_timeout_ms;"),
     "F2": without(FORWARDED, "kasks_ping(kc->links[i])"),
-    "F3": always(FORWARDED, "other->applied <= own"),
+    "F3": always(FORWARDED, "kc->now.ms < compares_at(fw).ms"),
     "F4": always(FORWARDED, "has_answered && other->applied_asked.ms >= late.ms"),
     "F5": (FORWARDED, "fail(fw, DOUBT_NOT_SENT, err->text)", "fail(fw, DOUBT_CONTROLLER, err->text)"),
     "F6": never(FORWARDED, "has_overslept(mono_since(fw->kc->now, fw->kc->until))"),
