@@ -136,9 +136,9 @@ static bool add_topic(struct transients *found, const struct transients *last,
 		bool may_have_moved = !(pt->flags & (PT_OFFLINE | PT_MOVING)) &&
 			pt->n_isr >= usual && cache_may_lag(found, last, cl);
 
+		map_set(found->partitions, key, &in_set);
 		if ((is_repeated && !may_have_moved) || is_old(cl, pt, now))
 			return false;
-		map_set(found->partitions, key, &in_set);
 	}
 	return true;
 }

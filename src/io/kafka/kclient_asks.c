@@ -248,6 +248,19 @@ static void take_applied(const struct klink *ln, struct event *ev)
 	kclient_emit(kc, ev);
 }
 
+/* An answer with a doubt is no refusal, so its poll keeps its pace. */
+static void end_poll(
+	struct kclient *kc, enum poll_kind kind, int32_t id, const struct event *ev, size_t bytes)
+{
+	bool is_refused = ev->know == KNOW_UNREADABLE && !ev->doubt;
+
+	if (kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
+		schedule_listed_moves(kc->polls, ev->u.reassigning.n, kc->now);
+	if (kind == POLL_QUORUM && ev->know == KNOW_PRESENT)
+		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
+	schedule_answered(kc->polls, kind, id, bytes, is_refused, kc->now);
+}
+
 static void on_event(struct kask *as, struct event *ev, size_t bytes)
 {
 	struct klink *ln = as->ln;
@@ -267,9 +280,7 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata, as->asked);
-	if (as->kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
-		schedule_listed_moves(kc->polls, ev->u.reassigning.n, kc->now);
-	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused && !ev->doubt, kc->now);
+	end_poll(kc, as->kind, ln->id, ev, bytes);
 	if (is_compared)
 		confirm_metadata(ln, &ev->u.metadata->md);
 	if (ev->kind == EV_PEER_METADATA && !is_refused)
@@ -597,49 +608,28 @@ static void take_guarded_result(
 	}
 }
 
-/* In ZooKeeper mode. The time in the controller's queue says nothing about its broker. */
-static void take_queued_result(
+/* The time in the controller's queue says nothing about the broker that has the request. */
+static void take_forwarded_result(
 	struct kclient *kc, const struct read_call *call, struct call_result *result)
 {
 	enum poll_kind kind = call->row->poll;
 	struct klink *ln = klink_find(kc, call->broker);
 
-	if (!ln || !schedule_is_open(kc->polls, kind, ln->id)) {
-		event_free(&result->ev);
-	} else if (result->end != CALL_FAILED) {
-		take_result(&ln->asks[kind], result);
-	} else {
-		schedule_answered(kc->polls, kind, ln->id, 0, false, kc->now);
-		doubt_controller(kc, kind, ln->id, result->err.text);
-	}
-}
-
-/* A missing answer is no refusal, so the poll keeps its pace. */
-static void take_forwarded_result(
-	struct kclient *kc, const struct read_call *call, struct call_result *result)
-{
-	enum poll_kind kind = call->row->poll;
-	struct event *ev = result->ev;
-
-	if (!kc->is_kraft) {
-		take_queued_result(kc, call, result);
-		return;
-	}
-	if (!ev) {
+	if (kc->is_kraft && result->ev) {
+		end_poll(kc, kind, BROKER_NONE, result->ev, result->bytes);
+		kclient_emit(kc, result->ev);
+	} else if (kc->is_kraft) {
 		result->broker = BROKER_NONE; /* it only passes the request on */
 		warn(kc, 1u << kind, result);
-		schedule_answered(
-			kc->polls, kind, BROKER_NONE, 0, result->doubt == DOUBT_NONE, kc->now);
-		return;
+		schedule_answered(kc->polls, kind, BROKER_NONE, 0, !result->doubt, kc->now);
+	} else if (!ln || !schedule_is_open(kc->polls, kind, ln->id)) {
+		event_free(&result->ev);
+	} else if (result->end == CALL_FAILED) {
+		schedule_answered(kc->polls, kind, ln->id, 0, false, kc->now);
+		doubt_controller(kc, kind, ln->id, result->err.text);
+	} else {
+		take_result(&ln->asks[kind], result);
 	}
-	bool is_refused = ev->know == KNOW_UNREADABLE && ev->doubt == DOUBT_NONE;
-
-	if (kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
-		schedule_listed_moves(kc->polls, ev->u.reassigning.n, kc->now);
-	if (ev->kind == EV_QUORUM && ev->know == KNOW_PRESENT)
-		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
-	schedule_answered(kc->polls, kind, BROKER_NONE, result->bytes, is_refused, kc->now);
-	kclient_emit(kc, ev);
 }
 
 /* Each request continues after the last subject of the request before it. */

@@ -3,7 +3,7 @@
 #include "core/cluster/behaviour.h"
 #include "schedule_parts.h"
 
-enum { FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
+enum { FULL_SOON_MS = 100 };
 enum { HINT_BYTES_PER_S = 100 * 1000 }; /* for all brokers together */
 
 static bool is_offset_readable(const struct schedule *sched)
@@ -181,16 +181,13 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 		sched->kraft.preferred = id;
 	if (hint_take(hint, offset, now))
 		take_hint(sched, now);
-	if (mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS)
-		is_news |= mono_since(now, sched->kraft.reported) >= STANDSTILL_REPORT_MS;
+	is_news |= mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS;
 	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS)
 		target_prefer_next(sched, id, now);
 	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
 		seek_newer_view(sched, id, now);
 		is_news = true;
 	}
-	if (is_news)
-		sched->kraft.reported = now;
 	return is_news;
 }
 

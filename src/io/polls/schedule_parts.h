@@ -101,8 +101,7 @@ struct schedule {
 		struct hint hint;
 		mono_ms chosen;            /* when `preferred` last changed */
 		mono_ms hinted;            /* the last change hint */
-		mono_ms reported;          /* when the model last got an offset */
-		mono_ms asked;             /* when that offset was requested */
+		mono_ms asked;             /* when the last offset was requested */
 		struct known_offset least; /* by the first answer of the quorum */
 	} kraft;
 	struct slot cluster[POLL_KINDS], *metadata;

@@ -413,6 +413,33 @@ static void a_command_reads_again_only_for_a_new_finding_without_a_failure(void 
 	assert_int_equal(count_readings(), 1);
 }
 
+static bool reads_again(struct transients *last, const char *second_partition)
+{
+	struct fixture *reading = fixture_new();
+
+	model_set_mode(reading->md, MODE_BROKERS);
+	fixture_said(reading,
+		arena_printf(ar,
+			"lives 1 2 3\nsays a 0 leader=1 replicas=1,2 isr=1\nsays a 1 leader=1 %s\n"
+			"metadata 1 all controller=1\nreassigning 1\nasked",
+			second_partition));
+	bool is_needed = transients_need_reading(
+		last, fixture_cluster(reading), (mono_ms){ reading->at }, fixture_now(reading));
+
+	fixture_free(&reading);
+	return is_needed;
+}
+
+static void a_move_that_ends_during_the_second_reading_needs_a_third(void **unused)
+{
+	struct transients last = { 0 };
+
+	assert_true(reads_again(&last, "replicas=1,2 isr=1,2"));
+	assert_true(reads_again(&last, "replicas=1,2,3 isr=1,2"));
+	assert_false(reads_again(&last, "replicas=1,2,3 isr=1,2"));
+	transients_fini(&last);
+}
+
 static bool flaps_with(unsigned isr)
 {
 	kafka.isr = isr;
@@ -484,6 +511,7 @@ UNIT_MAIN()
 		CLAIM(a_controller_that_dies_gets_no_grace, with_zookeeper),
 		CLAIM(a_command_reads_again_only_for_a_new_finding_without_a_failure,
 			with_zookeeper),
+		CLAIM(a_move_that_ends_during_the_second_reading_needs_a_third, with_zookeeper),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -461,6 +461,18 @@ static void safe_expires_until_the_next_reading(void **unused)
 	assert_true(str_starts(stopping("2"), "safe"));
 }
 
+static void a_verdict_waits_for_metadata_from_after_the_question(void **unused)
+{
+	alone("2.8", IN_SYNC);
+	question.since.ms = fx->at + 1;
+	fixture_said(fx, "reassigning 4");
+	assert_unknown("2", STOP_PENDING);
+	assert_int_equal(whatif_awaits_metadata_from(&wi, &question).ms, question.since.ms);
+	fixture_said(fx, "lives 1 2 3 4\n" IN_SYNC "\nmetadata 4 all controller=4");
+	assert_true(str_starts(stopping("2"), "safe"));
+	assert_int_equal(whatif_awaits_metadata_from(&wi, &question).ms, 0);
+}
+
 static void new_brokers_with_old_leaders_prove_nothing(void **unused)
 {
 	alone("2.8", IN_SYNC);
@@ -481,6 +493,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(safe_expires_until_the_next_reading),
+		TEST(a_verdict_waits_for_metadata_from_after_the_question),
 		TEST(new_brokers_with_old_leaders_prove_nothing),
 		TEST(one_of_three_replicas_can_stop_and_two_never),
 		TEST(a_replica_that_is_out_of_sync_is_worth_waiting_for),

@@ -16,7 +16,7 @@ enum { LISTED = 3, BOOTSTRAP = -2, STEP_MS = 10 };
 
 struct cache {
 	int32_t controller;
-	bool lists_fourth_broker;
+	bool lists_fourth_broker, lacks_third_broker;
 	bool has_move; /* a partition has a new replica */
 };
 
@@ -64,7 +64,8 @@ static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 		.n_topics = sim->caches[id].has_move,
 		.controller = sim->caches[id].controller,
 		.brokers = brokers,
-		.n_brokers = LISTED + sim->caches[id].lists_fourth_broker,
+		.n_brokers = LISTED + sim->caches[id].lists_fourth_broker -
+			sim->caches[id].lacks_third_broker,
 	};
 
 	if (kind == POLL_METADATA && schedule_drop_if_old(sim->sched, id, &md, 0, sim->now))
@@ -195,6 +196,40 @@ static void a_single_reading_finds_an_unregistered_broker_in_any_order_of_answer
 	}
 }
 
+/* Broker 2 has lost ZooKeeper, and only broker 0 knows that yet. */
+static void one_peer_is_enough_to_name_the_successor_of_a_lost_controller(void **state)
+{
+	struct simulation sim;
+
+	connect_all(&sim, false, 0);
+	set_all_caches(&sim, (struct cache){ .controller = 2 });
+	run(&sim, 10000);
+	assert_int_equal(sim.source, 2);
+	sim.caches[0] = (struct cache){ .controller = 0, .lacks_third_broker = true };
+	for (int i = 0; i < 500 && sim.source == 2; i++)
+		run(&sim, STEP_MS);
+	assert_int_equal(sim.source, 0);
+	schedule_free(&sim.sched);
+}
+
+static void one_peer_outvotes_a_source_whose_controller_has_resigned(void **state)
+{
+	struct simulation sim;
+
+	connect_all(&sim, false, 1u << POLL_REASSIGNING);
+	set_all_caches(&sim, (struct cache){ .controller = 0, .lists_fourth_broker = true });
+	run(&sim, 1000);
+	schedule_answered(sim.sched, POLL_REASSIGNING, 0, 0, false, sim.now);
+	schedule_link(sim.sched, 2, LINK_FAILED, sim.now);
+	sim.caches[1].controller = 1;
+	run(&sim, 10000);
+	assert_int_equal(sim.source, 0);
+	schedule_not_controller(sim.sched, POLL_REASSIGNING, 0, sim.now);
+	run(&sim, 500);
+	assert_int_equal(sim.source, 1);
+	schedule_free(&sim.sched);
+}
+
 /* A single reading has its Metadata, and waits for the list of moves. */
 static void await_list(struct simulation *sim, bool has_move, dur_ms time)
 {
@@ -239,6 +274,8 @@ UNIT_MAIN()
 		cmocka_unit_test(a_broker_is_not_unregistered_while_another_cache_lists_it),
 		cmocka_unit_test(
 			a_single_reading_finds_an_unregistered_broker_in_any_order_of_answers),
+		cmocka_unit_test(one_peer_is_enough_to_name_the_successor_of_a_lost_controller),
+		cmocka_unit_test(one_peer_outvotes_a_source_whose_controller_has_resigned),
 		cmocka_unit_test(metadata_is_repeated_only_if_the_first_list_lacks_its_move),
 		cmocka_unit_test(old_metadata_is_repeated_when_its_controller_fails),
 	};
