@@ -79,11 +79,7 @@ void model_grace_state(struct model *md, struct topic *tp, struct partition *pt)
 
 bool model_grace_awaits_moves(const struct model *md, const struct partition *pt)
 {
-	const struct cluster *cl = &md->cl;
-
-	if (cl->mode == MODE_ZOOKEEPER || !cl->reassigning_asked.ms)
-		return false;
-	return cl->reassigning_asked.ms < pt->state.seen.ms;
+	return model_polls_moves(md) && md->cl.reassigning_asked.ms < pt->state.seen.ms;
 }
 
 /* Only the controller raises the leader epoch. A leader that drops a slow follower doesn't. */

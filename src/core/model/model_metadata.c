@@ -190,13 +190,13 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 	model_tally(te->md, tp, pt, -1);
 	if (fills) {
 		/* A new topic can appear with a move that isn't listed yet. */
-		bool may_move = is_alone && pt->state.know == KNOW_UNKNOWN && te->md->cl.reassigning_asked.ms;
+		bool may_move = pt->state.know == KNOW_UNKNOWN && model_polls_moves(te->md);
 
 		changed = fill_state(te, tp, pt, mp);
 		model_grace_state(te->md, tp, pt);
 		if (may_move)
 			model_grace_assignment(te->md, tp, pt);
-		if (may_move && health_misses_any(pt))
+		if (may_move && !te->md->grace.is_allowed && health_misses_any(pt))
 			te->md->cl.short_topic_at = te->ev->seen;
 	}
 	changed |= take_word(te, pt, mp, differs);
@@ -789,6 +789,13 @@ void model_link(struct model *md, struct event *ev)
 		model_judge_led(md, br->id, ev);
 }
 
+bool model_polls_moves(const struct model *md)
+{
+	const struct cluster *cl = &md->cl;
+
+	return cl->mode != MODE_ZOOKEEPER && cl->reassigning_asked.ms && !cl->reassigning_fact.is_forbidden;
+}
+
 void model_reassigning(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
@@ -798,6 +805,8 @@ void model_reassigning(struct model *md, struct event *ev)
 	cl->reassigning_fact = model_fact(ev);
 	model_set_stuck_list(md, ev->id == cl->controller.broker && str_same(ev->why, CONTROLLER_HANGS_TEXT));
 	model_text_take(&cl->reassigning_why, &ev->why);
+	if (cl->reassigning_fact.is_forbidden)
+		cl->short_topic_at.ms = 0;
 	if (counts_answers(cl) || !was_known || ev->know != KNOW_PRESENT || cl->reassigning.n + ev->u.reassigning.n > 0)
 		md->bits |= CHG_METADATA;
 	if (ev->know == KNOW_UNREADABLE)

@@ -99,6 +99,8 @@ enum { MODEL_PART = 2000 }; /* partitions */
 /* The next part of it. True when that was all. */
 bool model_metadata_part(struct model *md, struct event *ev);
 void model_reassigning(struct model *md, struct event *ev);
+/* Only the controller's list shows moves. It has answered before, and may answer again. */
+bool model_polls_moves(const struct model *md);
 void model_broker_settings(struct model *md, struct event *ev);
 void model_broker_description(struct model *md, struct event *ev);
 void model_brokers_asked(struct model *md, struct event *ev);

@@ -68,6 +68,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	struct call_result result = request_decode(fw->kc, &call, fw->broker, answer);
 
 	fw->is_reused = true;
+	fw->n_retries = 0;
 	if (!result.ev)
 		result.doubt = DOUBT_CONTROLLER;
 	call_report(fw->kc, &call, &result);
@@ -224,8 +225,9 @@ static void leave_lagging_broker(struct forwarded *fw)
 	for (size_t i = 0; i < kc->n_links; i++)
 		if (kc->links[i]->applied_asked.ms < late_at(fw).ms)
 			kasks_ping(kc->links[i]);
-	if (kc->now.ms < compares_at(fw).ms || !is_ahead(fw, choose_link(fw)))
+	if (kc->now.ms < compares_at(fw).ms || fw->n_retries > 0 || !is_ahead(fw, choose_link(fw)))
 		return;
+	fw->n_retries++; /* slow controllers must get their whole time once */
 	disconnect(fw);
 	connect_broker(fw, choose_link(fw));
 }
@@ -239,8 +241,9 @@ static bool blames_controllers(const struct forwarded *fw)
 	if (!used || !other || !late.ms || is_ahead(fw, other))
 		return false;
 	bool has_answered = used->state == LINK_NONE || used->last_answer.ms >= late.ms;
+	bool awaits_offset = other->last_answer.ms >= late.ms && other->applied_asked.ms < late.ms;
 
-	return has_answered && other->applied_asked.ms >= late.ms;
+	return has_answered && !awaits_offset;
 }
 
 /* A connection that fails, or a broker that hangs, proves nothing about the controllers. */

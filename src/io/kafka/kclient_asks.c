@@ -399,9 +399,12 @@ static bool is_behind_answer(const struct klink *ln)
 	for (size_t i = 0; ln->calls.n > 0 && i < ln->kc->n_links; i++) {
 		const struct klink *other = ln->kc->links[i];
 
-		if (other != ln && other->state == LINK_UP && !other->is_silent &&
-			other->calls.n > 0 && kconn_is_hearing(other->conn) &&
-			other->calls.v[0].sent.ms <= ln->calls.v[0].sent.ms)
+		if (other->state != LINK_UP || other->calls.n == 0 ||
+			!kconn_is_hearing(other->conn))
+			continue;
+		if (other->calls.v[0].sent.ms <= ln->calls.v[0].sent.ms &&
+			kconn_heard(other->conn).ms >
+				mono_latest(ln->listened, kconn_heard(ln->conn)).ms)
 			return true;
 	}
 	return false;

@@ -103,7 +103,7 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 	if (is_first)
 		slot->is_first_over = metadata->is_first_over = false;
 	if (times == 1)
-		slot->timer.due.ms = slot->not_controller_at.ms + lag;
+		slot->timer.due.ms = dur_longer(slot->not_controller_at.ms + lag, now.ms + lag / 4);
 	if (is_first || metadata->timer.wait <= metadata->timer.pace->every)
 		metadata->timer.due = (mono_ms){ 0 };
 	else

@@ -36,6 +36,7 @@ struct cache_view {
 	int64_t epochs;   /* the sum of the leader epochs */
 	size_t n_lagging; /* replicas that are out of sync */
 	int32_t controller;
+	uint32_t n_brokers;
 };
 
 struct polled_broker {

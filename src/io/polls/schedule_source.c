@@ -78,6 +78,7 @@ static struct cache_view view_of(const struct metadata *md, const struct source_
 	uint64_t head = hash_int(HASH_START, md->controller);
 	struct cache_view view = { .shape = HASH_START, .controller = md->controller };
 
+	view.n_brokers = md->n_brokers;
 	for (uint32_t i = 0; i < md->n_brokers; i++)
 		view.digest += hash_int(head, md->brokers[i].id);
 	for (uint32_t i = 0; i < md->n_topics; i++) {
@@ -275,7 +276,7 @@ static void confirm_unlisted(struct schedule *sched, struct polled_broker *br)
 		if (!peer)
 			continue;
 		have_answered &= await_answer(&peer->slots[POLL_PEER_METADATA], br->confirm_from);
-		agree &= peer->view.digest == sched->source.view.digest;
+		agree &= peer->view.n_brokers <= sched->source.view.n_brokers;
 	}
 	br->stays_unlisted = have_answered && agree;
 	if (br->stays_unlisted)
@@ -363,7 +364,7 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 		return false;
 	if (is_newer(&br->view, own))
 		return is_repeated || is_worse(br, own);
-	if (has_resigned && br->view.controller != own->controller)
+	if (has_resigned && br->view.controller >= 0 && br->view.controller != own->controller)
 		return true;
 	bool all_are_worse = is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own));
 	bool all_agree = second && second->view.digest == br->view.digest;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """rules.py TOP [RULE...]: removes each rule from a built copy of the source, and runs its test."""
 
+import functools
 import os
 import re
 import subprocess
@@ -48,6 +49,11 @@ def passes(test):
     return run("tests/run", name).returncode == 0
 
 
+@functools.cache
+def passes_with_all_rules(test):
+    return passes(test)
+
+
 def find_history():
     """Returns the first failure among the first SEARCH histories, or ""."""
     make(SIMMAIN)
@@ -64,6 +70,9 @@ def is_tested(rule, test):
     source = path.read_text()
     if source.count(text) != 1:
         print(f"# {name} has the text of this removal {source.count(text)} times")
+        return False
+    if not passes_with_all_rules(test):
+        print(f"# {test} also fails with the rule")
         return False
     path.write_text(source.replace(text, replacement))
     try:
