@@ -26,10 +26,7 @@ enum {
 	TRUSTED_GAPS = 3,
 	UNSEEN_COMMITS = 12, /* more come from a client that isn't a member */
 	SURGE_TIMES = 2,
-	WINDOW_MS = 40000,
-	/* After so many, the growth exceeds the noise if a group reads at most 80 % of the writes.
-	 */
-	TREND_INTERVALS = 8
+	WINDOW_MS = 40000
 };
 
 #define LAST(n) ((1u << (n)) - 1) /* the bits of the last n samples */
@@ -567,13 +564,10 @@ static enum group_state trend_of(const struct consumer_group *gr)
 	dur_ms window = dur_sooner(lasted, larger(WINDOW_MS, interval * INTERVALS));
 	double noise = rates.read * (double)interval / 1000;
 	bool has_trend = gr->state == GROUP_SLOW || gr->state == GROUP_CATCHING_UP;
-	bool is_measured = lasted >= larger(WINDOW_MS, interval * TREND_INTERVALS);
-	enum group_state state = GROUP_UNKNOWN;
+	enum group_state state = has_trend                     ? gr->state
+		: lasted >= WINDOW_MS || gr->state == GROUP_OK ? GROUP_OK
+							       : GROUP_UNKNOWN;
 
-	if (has_trend)
-		state = gr->state;
-	else if (is_measured || gr->state == GROUP_OK)
-		state = GROUP_OK;
 	if (!has_trend)
 		state = by_growth((double)(to->written - from->written - (to->read - from->read)),
 			noise, state);
@@ -604,16 +598,6 @@ static bool looks_healthy(const struct consumer_group *gr)
 	return true;
 }
 
-/* The lag is above the sawtooth of a healthy group, and no commit has shown the group's pace. */
-static bool has_unmeasured_backlog(const struct consumer_group *gr)
-{
-	double seconds = (double)(2 * larger(group_interval(gr), APART_MS)) / 1000;
-	double written = group_rates_of(gr).written * seconds;
-	bool has_read = gr->samples[gr->n_samples - 1].read > gr->samples[0].read;
-
-	return !has_read && written > 0 && (double)gr->sum.lag > written;
-}
-
 static enum group_state state_of_reader(const struct consumer_group *gr)
 {
 	bool was_reading =
@@ -626,8 +610,6 @@ static enum group_state state_of_reader(const struct consumer_group *gr)
 		return GROUP_UNKNOWN;
 	if (gr->n_behind > (gr->state == GROUP_OK ? 1 : 0))
 		return trend_of(gr);
-	if (!was_reading && has_unmeasured_backlog(gr))
-		return GROUP_UNKNOWN;
 	return (was_reading && gr->sum.n_unknown < gr->sum.n) || looks_healthy(gr) ? GROUP_OK
 										   : GROUP_UNKNOWN;
 }

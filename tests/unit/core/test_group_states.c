@@ -532,27 +532,6 @@ static void a_group_between_two_coordinators_is_not_deleted(void **unused)
 	assert_null(judged());
 }
 
-static void a_group_that_is_slow_already_is_not_ok_at_first(void **unused)
-{
-	EACH_INTERVAL(i)
-	for (int variant = 0; variant < 12; variant++) {
-		start_again(intervals[i], 0, variant % 2);
-		billing->reads_per_s = 20 + 30 * (variant / 2 % 3);
-		flow_pass(fl, 1500 + variant / 6 * 23);
-		flow_watch(fl, 900);
-		assert_int_equal(billing->seen, BIT(UNKNOWN) | BIT(SLOW));
-	}
-}
-
-static void a_group_with_a_steady_backlog_becomes_ok(void **unused)
-{
-	billing->reads_per_s = 0;
-	flow_pass(fl, 1000);
-	billing->reads_per_s = 100;
-	flow_pass(fl, 60);
-	assert_becomes(GROUP_OK, 60);
-}
-
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -594,8 +573,6 @@ UNIT_MAIN()
 		TEST(a_group_that_always_works_with_pauses_is_not_stuck),
 		TEST(a_group_between_two_coordinators_is_not_deleted),
 		TEST(held_records_show_before_the_min_isr_is_read),
-		TEST(a_group_that_is_slow_already_is_not_ok_at_first),
-		TEST(a_group_with_a_steady_backlog_becomes_ok),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
