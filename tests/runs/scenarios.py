@@ -307,6 +307,8 @@ def zookeeper_restarts(t):
     t.create([t.a], [t.a])
     run = copying(t, [t.b], [t.c], options=ONE_BY_ONE)
     sandbox("restart-zk")
+    # An order would take the run from a driver that hasn't reconnected yet.
+    wait("a new session", lambda: "is stale" not in run.said() or "Warning resolved" in run.said())
     run.finish()
 
 
