@@ -81,10 +81,9 @@ static bool may_show_ended_moves(const struct cluster *cl)
 {
 	bool is_unfinished = cl->asked_fact.know == KNOW_UNKNOWN;
 	bool is_first = cl->metadata_fact.seen.ms <= cl->asked_fact.seen.ms;
+	bool is_last = is_unfinished || (is_first && cluster_has_failed_broker(cl));
 
-	if (!is_unfinished && !(is_first && cluster_has_failed_broker(cl)))
-		return false;
-	return count_unlisted_moves(cl) > 0;
+	return is_last && count_unlisted_moves(cl) > 0;
 }
 
 bool moves_may_count_as_under(const struct cluster *cl)

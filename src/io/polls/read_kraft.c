@@ -115,7 +115,7 @@ const struct poll_type poll_quorum = {
 	.read.forbidden = "this login needs DESCRIBE on the cluster",
 	.read.encode = encode_quorum,
 	.read.decode = decode_quorum,
-	.pace = { .every = 3000, .often = 700, .after_change = 1, .apart = 800 },
+	.pace = { .every = 3000, .often = 700 },
 	.hint_apart = 800, /* its hint is a standstill */
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.asked_with = ASK_METADATA,
