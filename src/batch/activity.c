@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "batch/activity.h"
 
+#include <string.h>
+
 #include "batch/groups.h"
 #include "batch/wait.h"
 #include "core/groups/readers.h"
 #include "core/rounds/activity.h"
 #include "view/list/activity_fields.h"
 
-enum { LOOK_EVERY_MS = 1000 }; /* not every event wakes a batch command */
+enum { CHECK_EVERY_MS = 1000 }; /* not every event wakes a batch command */
 
 bool batch_wants_activity(const struct batch_job *job)
 {
@@ -39,7 +41,7 @@ static void await_dates(struct batch_job *job)
 		n_configs = count_pending_configs(job);
 		if (n_configs + activity_count_pending(job->cl, session_needs(job->world.ss)) == 0)
 			break;
-	} while (batch_wait(job, deadline, LOOK_EVERY_MS));
+	} while (batch_wait(job, deadline, CHECK_EVERY_MS));
 	batch_date_answer(job);
 }
 
@@ -47,6 +49,13 @@ bool batch_read_activity(struct batch_job *job)
 {
 	if (!batch_wants_activity(job))
 		return true;
+	const char *age = job->opt->value[OPT_OLDER_THAN];
+
+	/* It would count as seconds, and nearly every topic would match. */
+	if (age && age[strspn(age, "0123456789.")] == '\0') {
+		batch_fail(job, "--older-than needs a unit, for example 90d");
+		return false;
+	}
 	if (job->opt->from == FROM_ZOOKEEPER) {
 		batch_fail(
 			job, "dates and groups come from the brokers. Leave out --from zookeeper");

@@ -89,7 +89,8 @@ delete_by_pattern()
     select_topics "$pattern" 2
     keys D
     ok 'the check says which deletion will wait' \
-        wait_text "tmp.a: Broker $stopped is down. The deletion will wait for the 2 replicas there"
+        wait_text "Broker $stopped is down. The deletion will wait for the 2 replicas there"
+    ok '... and its row shows that' screen_has -E 'tmp\.a .*will wait'
     is 'a dry run selects whole names only' "$(items '.topic, .action' delete --topic "$pattern" | xargs)" \
         'tmp.a would-delete tmp.b would-delete'
     local delete=(delete --topic "$pattern" --execute --expect-cluster "$cluster_name")

@@ -27,6 +27,11 @@ brokers_with "def aged(days): {partitions: {\"0\": {idle_seconds: (days * $day)}
 
 is 'old topics are neither empty nor undated, nor the state of a program' "$(old_topics)" '5 "ancient backdated old read"'
 ok '... and a warning counts those without a date' warns 'left out 1 topic whose newest record'
+alone topics --older-than 90 >"$scratch/answer.log" 2>&1
+ok 'an age without a unit is refused' grep -q 'needs a unit, for example 90d' "$scratch/answer.log"
+inject '{request: "configs", fail: 29}'
+is "without its config, a topic with one partition may be a program's state" "$(old_topics --topic ddl)" '5 ""'
+no_faults
 is 'a group with offsets excludes its topic' "$(old_topics --without-groups --topic 'old,read,fresh')" '0 "old"'
 is 'a script gets the date and the groups' \
     "$(answer_of '.items[] | [(now - (.newest_record_at | sub("\\....Z"; "Z") | fromdate)) / 86400 / 10 | round], .groups' \

@@ -12,6 +12,7 @@
 
 enum {
 	REFRESH_MS = 300000,
+	EXPIRY_MS = 3 * REFRESH_MS, /* the topic may have been written since, unseen */
 	RETRY_MS = 60000,
 	/* The partitions of one round. Their number follows the speed of the link. */
 	BUDGET_LEAST = 50,
@@ -60,9 +61,9 @@ static struct activity *find(const struct cluster *cl, const struct topic *tp)
 	return ac && !topic_replaces(tp, &ac->identity) ? ac : NULL;
 }
 
-static bool is_pending(const struct activity *ac)
+static bool is_pending(const struct activity *ac, wall_ms now)
 {
-	return !ac || ac->newest.state == NEWEST_PENDING;
+	return !ac || ac->newest.state == NEWEST_PENDING || now.ms - ac->checked.ms > EXPIRY_MS;
 }
 
 struct topic_activity activity_of(const struct cluster *cl, const struct topic *tp, wall_ms now)
@@ -70,7 +71,7 @@ struct topic_activity activity_of(const struct cluster *cl, const struct topic *
 	const struct activity *ac = find(cl, tp);
 	struct topic_activity out = { .newest.state = NEWEST_PENDING };
 
-	if (is_pending(ac))
+	if (is_pending(ac, now))
 		return out;
 	out.newest = ac->newest;
 	out.has_grown = ac->grew.ms != 0;
@@ -124,7 +125,7 @@ size_t activity_count_pending(const struct cluster *cl, const struct need_list *
 		for (size_t i = 0; i < count_topics(cl, need); i++) {
 			const struct topic *tp = topic_at(cl, need, i);
 
-			n += tp && is_pending(find(cl, tp));
+			n += tp && is_pending(find(cl, tp), cl->traffic->begun);
 		}
 	}
 	return n;
@@ -145,7 +146,7 @@ static enum urgency urgency_of(
 {
 	const struct activity *ac = find(cl, tp);
 
-	if (is_pending(ac))
+	if (is_pending(ac, cl->traffic->begun))
 		return need->n_topics > 0 ? NAMED_PENDING : ANY_PENDING;
 	return is_outdated(cl, ac) ? OUTDATED : NOT_DUE;
 }

@@ -70,12 +70,10 @@ struct value activity_has_no_group(const struct item *it)
 	return value_if(readers.is_whole || readers.n > 0, VALUE_BOOL, readers.n == 0);
 }
 
-/* A login that may not read configs still finds the topics whose names suggest no owner. */
+/* Only the config shows whether such a topic is a program's state. */
 static bool awaits_config(const struct topic *tp)
 {
-	if (tp->config_fact.know == KNOW_UNKNOWN)
-		return topic_may_have_owner(tp);
-	return !fact_is_known(&tp->config_fact) && name_suggests_state(tp->name);
+	return !fact_is_known(&tp->config_fact) && topic_may_have_owner(tp);
 }
 
 struct value activity_get_age(const struct item *it)

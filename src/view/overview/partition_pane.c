@@ -368,11 +368,6 @@ static void describe_health(struct view *view)
 	line_describe(view);
 }
 
-static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
-{
-	pane_need(view, NEED_LAG, needs);
-}
-
 const struct view_type run_health_pane = {
 	LINE_LIST,
 	.is_dense = true,
@@ -382,5 +377,4 @@ const struct view_type run_health_pane = {
 	.is_outdated = counters_are_outdated,
 	.describe = describe_health,
 	.count = count_with_groups,
-	.needs = add_needs,
 };

@@ -186,7 +186,7 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	put_errors(view, run);
 	run_put_unmet(pg, run, view->cl);
 	if (entry->held == HELD_BY_OTHER && entry->awaits_effect)
-		page_text(pg, "PENDING", "The run's process hasn't taken your request yet.",
+		page_text(pg, "PENDING", "The run's process hasn't received your request yet.",
 			CELL_NORMAL);
 }
 
