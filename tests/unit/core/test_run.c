@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/reassign/plan_goal.h"
@@ -461,6 +462,49 @@ static void a_partition_that_the_check_has_not_announced_misses_the_goal(void **
 	assert_finds(run_unmet(run, facts.cl), "goal-missed", "and has 1 more");
 }
 
+/* The run was taken over and has ended. Its rate on broker 4 is back after each removal. */
+static int count_removals(const char *throttled_replicas)
+{
+	int n = 0;
+
+	drain_one_partition();
+	*array_push(run->rates, run->n_rates, run->cap_rates) = (struct run_rate){
+		.broker = 4, .setting = THROTTLE_FOLLOWER_RATE, .values = { 19997 }
+	};
+	fixture_plan_apply(fp);
+	fixture_znode(fp->fx, "/config/brokers/4",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"19997\"}}");
+	fixture_znode(fp->fx, "/config/topics/t",
+		arena_printf(ar,
+			"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"%"
+			"s\"}}",
+			throttled_replicas));
+	run->unanswered_at = fixture_now(fp->fx);
+	for (int i = 0; i < 60; i++) {
+		fp->fx->at += 1000;
+		set_time();
+		struct command *cm = driver_step(driver, &facts);
+
+		if (!cm)
+			continue;
+		n++;
+		cm->items[0].state = ITEM_DONE;
+		driver_sent(driver, &facts, cm, 0, NULL);
+		command_free(&cm);
+	}
+	return n;
+}
+
+static void an_ended_run_leaves_its_rate_to_a_run_that_sets_it_again(void **state)
+{
+	assert_in_range(count_removals("1:4"), 1, 3);
+}
+
+static void an_ended_run_keeps_removing_a_rate_that_no_copy_uses(void **state)
+{
+	assert_true(count_removals("") > 3);
+}
+
 static void a_run_can_be_closed_when_its_move_cannot_be_cancelled(void **state)
 {
 	const struct run_order close = { .verb = ORDER_CLOSE };
@@ -895,6 +939,8 @@ UNIT_MAIN()
 		TEST(a_drain_of_some_partitions_meets_its_goal),
 		TEST(a_partition_that_the_check_has_not_announced_misses_the_goal),
 		TEST(a_cancel_names_the_partial_copy_on_a_broker_that_is_down),
+		TEST(an_ended_run_leaves_its_rate_to_a_run_that_sets_it_again),
+		TEST(an_ended_run_keeps_removing_a_rate_that_no_copy_uses),
 		TEST(a_run_can_be_closed_when_its_move_cannot_be_cancelled),
 		TEST(the_transcript_says_how_a_blocker_of_an_earlier_process_has_ended),
 		TEST(the_comparison_sees_order_dirs_and_moves),

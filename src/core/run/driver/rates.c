@@ -462,11 +462,27 @@ static void follow_order(struct driver *dr, const struct rate_view *rv, bool is_
 		dr->is_order_pending = true;
 }
 
+/*
+ * A late request can bring the run's value back once. If the value keeps returning, a run of
+ * another folder has the same throttle, and sets it for its own copies.
+ */
+static void disown_returning_rate(
+	const struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
+{
+	enum { REPEATS_MAX = 2 };
+	bool has_restored = drive_is_closing(dr) && str_same(rv->memo->after, rate->before);
+
+	if (has_restored && rv->memo->n_repeats >= REPEATS_MAX &&
+		serves_foreign_move(dr, rv) == KNOW_PRESENT)
+		memset(rate->values, 0, sizeof(rate->values));
+}
+
 /* `needed` is 0 if no throttled copy goes to the broker. */
 static void reconcile(struct driver *dr, struct command *cm, struct run_rate *rate,
 	const struct rate_view *rv, int64_t needed)
 {
 	review_before(dr, rate, rv);
+	disown_returning_rate(dr, rate, rv);
 	/* Both runs may end at once, so each waits for the other's last write. */
 	bool is_displaced =
 		rate_mark_of(rv->number) != RATE_UNMARKED && !run_rate_has_value(rate, rv->number);

@@ -89,7 +89,9 @@ bool setting_stays_clean(
 void setting_sent(struct driver *dr, const struct command_item *it)
 {
 	struct setting_memo *memo = setting_memo(dr, it->topic, it->broker, it->setting);
+	bool is_repeated = memo->is_accepted && str_same(memo->after, it->after);
 
+	memo->n_repeats = is_repeated ? memo->n_repeats + 1 : 0;
 	memo->is_awaited = attempt_record(dr, &memo->attempt, it);
 	memo->is_accepted = it->state == ITEM_DONE;
 	memo->is_unseen |= memo->is_awaited;
