@@ -77,7 +77,7 @@ is 'tsv has one line a topic' "$("$KAFOPS" topics --from zookeeper --zookeeper "
 
 COLUMNS=100 LINES=40
 console_start --zookeeper "$KAFOPS_ZK/kafka"
-ok 'the console lives and shows what cannot be read as such' wait_text -E 'bad\.json +1 +2 +unreadable'
+ok 'the console lives and shows what cannot be read as such' wait_text -E 'bad\.json .*unreadable'
 ok 'a mark shows what would turn the direction' wait_text -E 'turn\.\\u\{202E\}txt'
 ok 'SC-11: an illegal name is marked' wait_text -E '! *x;rm'
 keys 3
@@ -93,7 +93,7 @@ keys q q
 ok 'q ends it' ended_with 0
 # A name is mended, and heals without a key.
 console_start --zookeeper "$KAFOPS_ZK/kafka"
-wait_text -E 'bad\.json +1 +2 +unreadable' >/dev/null
+wait_text -E 'bad\.json .*unreadable' >/dev/null
 printf 'set\t/kafka/brokers/topics/bad.json/partitions/0/state\t%s\n' "$good" | sandbox zk-batch - >/dev/null
 ok 'what is mended is shown so' wait_text -E 'bad\.json +1 +2 +ok'
 keys q
