@@ -86,7 +86,8 @@ REMOVALS = {
     "H9": never(GRACE, "has_overslept(now.ms - cl->election_until.ms)"),
     "L1": always(ASKS, "!at.ms || now.ms < at.ms"),
     "L2": without(ASKS, "has_overslept(mono_since(now, at)) || "),
-    "L3": (ASKS, "if (!as || expected(ln, as) < 0)", "if (!as || expected(ln, as) < 0 || kconn_is_hearing(ln->conn))"),
+    "L3": (ASKS, "if (!as || expected(ln, as) < 0)",
+           "if (!as || expected(ln, as) < 0 || kconn_is_hearing(ln->conn))"),
     "L4": without(DUE, "took = dur_sooner(waited, slot->waited)"),
     "L5": (LINKS, "continue;\n\t\tln->wants_back = false;\n\t\tif (!ln->conn || ln->map == LINK_MAP_PENDING"
            " || ln->map == LINK_MAP_WRONG || kconn_waiting(ln->conn) > 0 ||\n"

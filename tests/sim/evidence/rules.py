@@ -17,7 +17,8 @@ SEARCH = int(os.environ.get("RULES_SEARCH", 0))
 
 def read_tests():
     """Returns {rule: the last cell of its row}."""
-    rows = re.findall(r"^\| ([A-Z]\d+) \|.*\| (.+) \|$", (TOP / "src/core/cluster/rules.md").read_text(), re.M)
+    page = (TOP / "src/core/cluster/rules.md").read_text()
+    rows = re.findall(r"^\| ([A-Z]\d+) \|.*\| (.+) \|$", page, re.M)
     return {rule: test.strip("`") for rule, test in rows}
 
 
