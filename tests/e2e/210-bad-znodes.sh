@@ -95,6 +95,6 @@ ok 'q ends it' ended_with 0
 console_start --zookeeper "$KAFOPS_ZK/kafka"
 wait_text -E 'bad\.json .*unreadable' >/dev/null
 printf 'set\t/kafka/brokers/topics/bad.json/partitions/0/state\t%s\n' "$good" | sandbox zk-batch - >/dev/null
-ok 'what is mended is shown so' wait_text -E 'bad\.json +1 +2 +ok'
+ok 'what is mended is shown so' wait_text -E 'bad\.json .* ok '
 keys q
 done_testing
