@@ -28,7 +28,7 @@ printf '%s\n' 'orders 3 @2' 'clicks 3 @2' "lonely 1 @$victim" | must sandbox mak
 must sandbox fill orders 90000000
 must sandbox fill clicks 90000000
 must batch wait --until healthy --for 60 >batch.log
-walls_open "${cluster[@]}"
+XDG_STATE_HOME=$scratch/.local/state walls_open "${cluster[@]}" # the state folder of batch
 
 # The low throttle keeps the run open until the outage has ended.
 jq -n --argjson to "$target" '{goal: "drain", partitions: [{topic: ("orders", "clicks"), partition: range(3), replicas: [$to]}]}' >plan.json
