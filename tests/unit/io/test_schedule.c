@@ -1081,7 +1081,7 @@ static void alone_one_slow_answer_does_not_freeze_the_view(void **unused)
 	schedule_free(&wo.kp);
 }
 
-static void alone_a_pause_does_not_delay_the_next_verdict(void **unused)
+static void alone_a_slow_answer_after_a_pause_does_not_freeze_the_view(void **unused)
 {
 	struct world wo;
 
@@ -1091,10 +1091,9 @@ static void alone_a_pause_does_not_delay_the_next_verdict(void **unused)
 	wo.took = 20000;
 	serve(&wo);
 	wo.now.ms += wo.took;
-	wo.needs.question = wo.now;
-	schedule_follow(wo.kp, &wo.needs);
+	wo.took = 4000;
 	serve(&wo);
-	assert_int_equal(total(&wo, POLL_METADATA), 3);
+	assert_in_range(mono_since(schedule_deadline(wo.kp, wo.now), wo.now), 4000, 6000);
 	schedule_free(&wo.kp);
 }
 
@@ -1143,7 +1142,7 @@ UNIT_MAIN()
 		cmocka_unit_test(with_zookeeper_metadata_does_not_follow_a_change),
 		cmocka_unit_test(alone_full_metadata_waits_twenty_times_its_answer),
 		cmocka_unit_test(alone_one_slow_answer_does_not_freeze_the_view),
-		cmocka_unit_test(alone_a_pause_does_not_delay_the_next_verdict),
+		cmocka_unit_test(alone_a_slow_answer_after_a_pause_does_not_freeze_the_view),
 		cmocka_unit_test(alone_metadata_stays_with_one_broker_while_the_controller_is_away),
 		cmocka_unit_test(a_sweep_sends_all_subjects_in_a_row_and_one_request_at_a_time),
 		cmocka_unit_test(log_dirs_follow_a_dir_request_but_stay_5_s_apart),
