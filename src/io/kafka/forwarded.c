@@ -232,7 +232,19 @@ static void leave_lagging_broker(struct forwarded *fw)
 	connect_broker(fw, choose_link(fw));
 }
 
-/* Rule F4. A bootstrap server has no link that could show whether it works. */
+/* A bootstrap server has no link that could show whether it works, so any broker speaks for it. */
+static bool has_answered(const struct kclient *kc, const struct klink *used, mono_ms since)
+{
+	for (size_t i = 0; i < kc->n_links; i++) {
+		bool speaks_for_it = kc->links[i] == used || used->state == LINK_NONE;
+
+		if (speaks_for_it && kc->links[i]->last_answer.ms >= since.ms)
+			return true;
+	}
+	return false;
+}
+
+/* Rule F4. */
 static bool blames_controllers(const struct forwarded *fw)
 {
 	const struct klink *used = klink_find(fw->kc, fw->broker), *other = choose_link(fw);
@@ -240,10 +252,9 @@ static bool blames_controllers(const struct forwarded *fw)
 
 	if (!used || !other || !late.ms || is_ahead(fw, other))
 		return false;
-	bool has_answered = used->state == LINK_NONE || used->last_answer.ms >= late.ms;
 	bool awaits_offset = other->last_answer.ms >= late.ms && other->applied_asked.ms < late.ms;
 
-	return has_answered && !awaits_offset;
+	return has_answered(fw->kc, used, late) && !awaits_offset;
 }
 
 /* A connection that fails, or a broker that hangs, proves nothing about the controllers. */
