@@ -94,7 +94,8 @@ bool moves_may_count_as_under(const struct cluster *cl)
 		has_lagging_follower |= cl->brokers[i]->up && cl->brokers[i]->under_followers > 0;
 	if (!has_lagging_follower || !behaviour_of(cl)->is_polled)
 		return false;
-	if (cl->reassigning_asked.ms < cl->short_topic_at.ms)
+	if (cl->reassigning_asked.ms < cl->short_topic_at.ms ||
+		cl->metadata_fact.seen.ms == cl->short_topic_at.ms)
 		return true;
 	if (cluster_shows_moves(cl))
 		return may_show_ended_moves(cl);

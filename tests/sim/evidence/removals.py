@@ -104,7 +104,7 @@ REMOVALS = {
     "G2": without(GRACE, "begin(md, tp, pt, dur_longer(MODEL_GRACE_MS, cluster_cache_delay(&md->cl)))"),
     "G3": always(GRACE, "!applies"),
     "G4": (METADATA, "if (may_move)\n", "if (false)\n"),
-    "G5": never(TRANSIENTS, "cl->reassigning_asked.ms < cl->short_topic_at.ms"),
+    "G5": without(METADATA, "te->md->cl.short_topic_at = te->ev->seen"),
     "G6": never(TRANSIENTS, "found.n_unlisted_moves > last->n_unlisted_moves"),
     "G7": ("src/batch/batch.c", "from.ms + TRANSIENT_MS", "rs->last_begun.ms + TRANSIENT_MS"),
 }
