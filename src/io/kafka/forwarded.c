@@ -74,26 +74,38 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	call_report(fw->kc, &call, &result);
 }
 
-/* The time of the last answer of the fastest broker; -1: none has answered. */
-static dur_ms link_delay(const struct kclient *kc)
+/* Of the fastest broker, or of the bootstrap server until a listed one has answered. -1: unknown.
+ */
+static dur_ms round_trip(const struct forwarded *fw)
 {
+	const struct kclient *kc = fw->kc;
+	const struct klink *used = klink_find(kc, fw->broker);
 	dur_ms least = -1;
 
 	for (size_t i = 0; i < kc->n_links; i++)
 		if (kc->links[i]->state == LINK_UP)
 			least = dur_sooner(least, kc->links[i]->latency);
-	return least;
+	return least < 0 && used ? used->latency : least;
 }
 
 static dur_ms deadline(const struct forwarded *fw)
 {
 	enum { ROUND_TRIPS = 4 }; /* of a login, or of the requests that go first */
-	dur_ms whole_seconds = link_delay(fw->kc) / 1000 * 1000;
+	dur_ms whole_seconds = round_trip(fw) / 1000 * 1000;
 	dur_ms patience = kclient_patience(fw->kc);
 
 	if (!fw->kc->is_kraft)
 		return patience;
 	return dur_sooner(FORWARDED_DEADLINE_MS + ROUND_TRIPS * whole_seconds, patience);
+}
+
+static void fail_at_deadline(struct forwarded *fw)
+{
+	char why[ERR_TEXT_MAX];
+
+	str_printf(why, sizeof(why), "no answer from the %s within %s",
+		fw->kc->is_kraft ? "controllers" : "controller", UNITS_LIMIT(deadline(fw)));
+	fail(fw, DOUBT_CONTROLLER, why);
 }
 
 /* The schedule wakes the thread when a quota's delay ends. */
@@ -184,15 +196,6 @@ static struct klink *choose_link(const struct forwarded *fw)
 	return best;
 }
 
-/* Until a listed broker has answered, only the bootstrap server shows how slow the link is. */
-static dur_ms round_trip(const struct forwarded *fw)
-{
-	const struct klink *used = klink_find(fw->kc, fw->broker);
-	dur_ms delay = link_delay(fw->kc);
-
-	return delay < 0 && used ? used->latency : delay;
-}
-
 /* By then, working controllers have answered, and have written a tick. {0}: no request waits. */
 static mono_ms late_at(const struct forwarded *fw)
 {
@@ -229,7 +232,6 @@ static void leave_lagging_broker(struct forwarded *fw)
 		return;
 	fw->n_retries++; /* slow controllers must get their whole time once */
 	disconnect(fw);
-	connect_broker(fw, choose_link(fw));
 }
 
 /* A bootstrap server has no link that could show whether it works, so any broker speaks for it. */
@@ -262,7 +264,6 @@ static void lose_connection(struct forwarded *fw, const struct err *err)
 {
 	enum { RETRIES_MAX = 3 };
 	bool has_blame = err->code == ERR_TIMEOUT && blames_controllers(fw);
-	char why[ERR_TEXT_MAX];
 
 	klinks_take_failure(fw->kc, fw->conn, err);
 	disconnect(fw);
@@ -270,10 +271,8 @@ static void lose_connection(struct forwarded *fw, const struct err *err)
 	bool has_other = answers_polls(next) && next->id != fw->broker;
 	bool may_retry = err->code == ERR_NET || (err->code == ERR_TIMEOUT && has_other);
 
-	str_printf(why, sizeof(why), "no answer from the controllers within %s",
-		UNITS_LIMIT(deadline(fw)));
 	if (has_blame)
-		fail(fw, DOUBT_CONTROLLER, why);
+		fail_at_deadline(fw);
 	else if (!fw->kc->is_kraft || !may_retry || fw->n_retries++ >= RETRIES_MAX)
 		fail(fw, DOUBT_NOT_SENT, err->text);
 }
@@ -331,17 +330,13 @@ static mono_ms hangs_at(const struct forwarded *fw)
 static void judge_controller(struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;
-	char why[ERR_TEXT_MAX];
 
 	if (!kc->opt.is_alone)
 		take_progress(fw, (uint64_t)kc->needs.controller_progress, kc->now);
-	if (hangs_at(fw).ms && fw->watched.ms >= hangs_at(fw).ms) {
+	if (hangs_at(fw).ms && fw->watched.ms >= hangs_at(fw).ms)
 		fail(fw, DOUBT_CONTROLLER, CONTROLLER_HANGS_TEXT);
-	} else if (awaits_probe(fw) && mono_since(kc->now, fw->waits_since) >= deadline(fw)) {
-		str_printf(why, sizeof(why), "no answer from the controller within %s",
-			UNITS_LIMIT(deadline(fw)));
-		fail(fw, DOUBT_CONTROLLER, why);
-	}
+	else if (awaits_probe(fw) && mono_since(kc->now, fw->waits_since) >= deadline(fw))
+		fail_at_deadline(fw);
 }
 
 /* ---- both ---- */

@@ -136,29 +136,31 @@ static void send_request(struct guarded *guard, const struct request_channel *ch
 	clear_note(guard);
 }
 
-static bool open_connection(struct guarded *guard, struct err *err)
+/* A call in progress fails if the login is held back. */
+static void open_connection(struct guarded *guard)
 {
 	struct kclient *kc = guard->kc;
 	const struct klink *link = klink_find(kc, guard->request.broker);
 	struct kconn_where where = kclient_where(kc, link->id, link->host, link->port);
+	struct err err = { 0 };
 
 	kconn_free(&guard->conn);
-	if (klogin_may_try(kc, link->id, err))
+	if (klogin_may_try(kc, link->id, &err))
 		guard->conn = kconn_new(&where, kc->now);
-	return guard->conn != NULL;
+	else if (guard->step != GUARDED_IDLE)
+		fail(guard, DOUBT_NONE, err.text);
 }
 
 /* Connects while the UI thread chooses the topics. The poll repeats a failure, and reports it. */
 static void connect_early(struct guarded *guard)
 {
 	const struct klink *link = klink_find(guard->kc, guard->kc->controller);
-	struct err err = { 0 };
 
 	guard->connects_early = false;
 	if (guard->step != GUARDED_IDLE || !link || guard->kc->is_kraft)
 		return;
 	guard->request.broker = link->id;
-	open_connection(guard, &err);
+	open_connection(guard);
 }
 
 /* The brokers that can answer: the connected one, the controller, the others. They may repeat. */
@@ -211,16 +213,13 @@ static dur_ms yield_time(const struct guarded *guard)
 
 static void await_turn(struct guarded *guard, int32_t broker)
 {
-	struct err err = { 0 };
-
 	guard->since = guard->kc->now;
 	enter(guard, GUARDED_CLAIMING, NOTE_RETRY_MS + yield_time(guard));
 	if (guard->conn)
 		return;
 	/* Without a connection, kafops would miss its turn. */
 	guard->request.broker = broker;
-	if (!open_connection(guard, &err))
-		fail(guard, DOUBT_NONE, err.text);
+	open_connection(guard);
 }
 
 static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
@@ -251,10 +250,8 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 		break;
 	case UNANSWERED_ELSEWHERE:
 		guard->request = request;
-		if (open_connection(guard, &err))
-			enter(guard, GUARDED_CLAIMING, 0);
-		else
-			fail(guard, DOUBT_NONE, err.text);
+		enter(guard, GUARDED_CLAIMING, 0);
+		open_connection(guard);
 		break;
 	case UNANSWERED_WAIT:
 		await_turn(guard, brokers[0]);

@@ -290,17 +290,14 @@ static void confirm_unlisted(struct schedule *sched, struct polled_broker *br)
 /* Such a partition has more replicas than another of its topic, and a live one is out of sync. */
 static size_t count_likely_moves(const struct md_topic *mt)
 {
-	if (mt->n_partitions == 0)
-		return 0;
-	const struct md_partition *end = mt->partitions + mt->n_partitions;
+	const struct md_partition *mp = mt->partitions;
 	uint32_t fewest = UINT32_MAX;
 	size_t n = 0;
 
-	for (const struct md_partition *mp = mt->partitions; mp < end; mp++)
-		if (mp->n_replicas < fewest)
-			fewest = mp->n_replicas;
-	for (const struct md_partition *mp = mt->partitions; mp < end; mp++)
-		n += mp->n_replicas > fewest && mp->n_isr + mp->n_offline < mp->n_replicas;
+	for (uint32_t i = 0; i < mt->n_partitions; i++)
+		fewest = MIN(fewest, mp[i].n_replicas);
+	for (uint32_t i = 0; i < mt->n_partitions; i++)
+		n += mp[i].n_replicas > fewest && mp[i].n_isr + mp[i].n_offline < mp[i].n_replicas;
 	return n;
 }
 

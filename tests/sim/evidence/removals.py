@@ -72,7 +72,7 @@ REMOVALS = {
     "F1": without(FORWARDED, "where.lookup_timeout_ms = where.ready_timeout_ms;"),
     "F2": without(FORWARDED, "kasks_ping(kc->links[i])"),
     "F3": always(FORWARDED, "kc->now.ms < compares_at(fw).ms"),
-    "F4": always(FORWARDED, "has_answered && !awaits_offset"),
+    "F4": always(FORWARDED, "has_answered(fw->kc, used, late) && !awaits_offset"),
     "F5": (FORWARDED, "fail(fw, DOUBT_NOT_SENT, err->text)", "fail(fw, DOUBT_CONTROLLER, err->text)"),
     "F6": never(FORWARDED, "has_overslept(mono_since(fw->kc->now, fw->kc->until))"),
     "H1": never(FORWARDED, "fw->watched.ms >= hangs_at(fw).ms"),
