@@ -47,7 +47,7 @@ bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, 
 
 /* The broker leads no partition, although an election would make it a leader. */
 bool broker_awaits_election(const struct cluster *cl, const struct broker *br);
-/* Appends "broker 3 leads no partition" for such brokers. False: there is none. */
+/* Appends "broker 3 leads nothing" for such brokers. False: there is none. */
 bool brokers_put_without_leaders(struct strbuf *out, const struct cluster *cl);
 
 #endif

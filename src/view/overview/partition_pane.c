@@ -200,7 +200,7 @@ static struct cell topic_note(const struct view *view, const struct topic *tp)
 	if (n_in_sync > 0)
 		word = arena_printf(view->kept, "%s, %u in sync", word, n_in_sync);
 	if (state != TOPIC_OK)
-		return cell_of(state_style(state), word);
+		return cell_of(n_in_sync == 1 ? CELL_WRONG : state_style(state), word);
 	if (!view_has_disks(view))
 		return cell_of(CELL_DIM, word);
 	const struct field *column = &topic_list.fields[view_column(&topic_list, "bytes")];

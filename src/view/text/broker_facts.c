@@ -195,7 +195,7 @@ bool brokers_put_without_leaders(struct strbuf *out, const struct cluster *cl)
 	if (found.n == 0)
 		return false;
 	brokers_put(out, &found);
-	strbuf_put(out, found.n == 1 ? " leads no partition" : " lead no partition");
+	strbuf_put(out, found.n == 1 ? " leads nothing" : " lead nothing");
 	ids_fini(&found);
 	return true;
 }
