@@ -47,6 +47,14 @@ inject '{request: "offsets", fail: 29}'
 is 'a login that may not read offsets gets the earlier answer' "$(verdict 1)" "$safe"
 ok '... with a note' warns 'Retention on broker 2 can delete up to'
 no_faults
+inject '{request: "offsets", fail: 6}'
+is 'offsets that fail for another reason are not safe' "$(verdict 1)" '5 "unknown"'
+ok '... and the answer says why' prints 'clips would lose records: its leader is changing' 1
+is '... unless the loss is accepted' "$(verdict 1 --accept-data-loss)" "$safe"
+no_faults
+inject '{broker: 2, drop: true}'
+ok 'an unreachable replica that may lead next is a note' prints 'Not checked: whether broker 2 keeps fewer' 1
+no_faults
 inject '{request: "offsets", hold: true}'
 is 'offsets that are still to come are not safe' "$(verdict 1 --timeout 2s)" '5 "unknown"'
 no_faults

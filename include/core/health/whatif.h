@@ -50,7 +50,8 @@ enum stop_doubt {
 	/* From here on, a harmful effect still makes the verdict "wait" or "never". */
 	STOP_NO_CONTROLLER,
 	STOP_CRITICAL_PROBLEM,
-	STOP_PENDING, /* an answer is still to come */
+	STOP_NO_OFFSETS, /* which would count the records that a next leader lacks */
+	STOP_PENDING,    /* an answer is still to come */
 	STOP_NO_DOUBT
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/array.h"
 #include "base/str.h"
+#include "core/cluster/error_codes.h"
 #include "core/cluster/health.h"
 #include "core/cluster/types/id_list.h"
 #include "core/cluster/unlisted.h"
@@ -13,6 +14,7 @@
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
 #include "core/removal/newcomer.h"
+#include "core/traffic/answers.h"
 
 enum {
 	VOTER_FETCH_MS = 1500, /* a voter fetches at least every 500 ms */
@@ -279,6 +281,24 @@ static bool is_counted(const struct newcomer_loss *loss)
 	return true;
 }
 
+/* A missing right or an old format lasts, and is only a note. Another failure can pass. */
+static void doubt_offsets(
+	struct stop_survey *su, const struct newcomer *nc, const struct newcomer_loss *loss)
+{
+	const struct partition_log *log = traffic_log(su->cl->traffic, nc->tp->name, nc->pt->id);
+	bool is_open =
+		loss->is_unchecked || (loss->cause == LOSS_BY_RETENTION && !is_counted(loss));
+
+	if (!is_open || !log || !su->question->is_live || su->question->accepts_loss)
+		return;
+	bool has_failed = log->error != 0 || log->range.start < 0;
+	bool is_lasting = log->error == ERROR_TOPIC_FORBIDDEN || log->error == ERROR_OLD_FORMAT;
+
+	if (has_failed && !is_lasting &&
+		doubt(su, STOP_NO_OFFSETS, nc->broker, log_failure(su->cl, log)))
+		su->wi->doubt_topic = arena_strdup(su->wi->ar, nc->tp->name);
+}
+
 /* Returns the setting that the effect or the note names; DEFAULTS: none. */
 static enum default_id survey_records(
 	struct stop_survey *su, const struct newcomer *nc, struct effect harm)
@@ -296,6 +316,7 @@ static enum default_id survey_records(
 			doubt(su, STOP_PENDING, BROKER_NONE, NULL);
 		return DEFAULTS;
 	}
+	doubt_offsets(su, nc, &loss);
 	if (!su->unchecked)
 		su->unchecked = newcomer_unchecked_text(nc, ar);
 	if (loss.cause == LOSS_NONE || (!is_counted(&loss) && su->uncounted))
@@ -361,11 +382,28 @@ static void survey_omitted_leader(struct stop_survey *su, const struct topic *tp
 		add_leader_harm(su, &nc, harm);
 }
 
+/* Only kafops may fail to reach the broker. The controller then elects it. */
+static void note_unreached_leader(
+	struct stop_survey *su, const struct partition *pt, int32_t next_leader)
+{
+	for (const int32_t *id = pt->ids; *id != next_leader && !su->unchecked; id++) {
+		const struct broker *br = cluster_broker_find(su->cl, *id);
+		bool may_lead = br && !stops(su, *id) && ids_has(pt->isr, pt->n_isr, *id);
+
+		if (may_lead && cluster_broker_is_silent(su->cl, br))
+			su->unchecked = arena_printf(su->wi->ar,
+				"Not checked: whether broker %d keeps fewer records. "
+				"It leads next if it still runs.",
+				*id);
+	}
+}
+
 static void survey_next_leader(struct stop_survey *su, const struct topic *tp,
 	const struct partition *pt, const struct effect *base)
 {
 	struct newcomer nc = newcomer_of(su->defaults, tp, pt, base->next_leader);
 
+	note_unreached_leader(su, pt, nc.broker);
 	await_broker(su, pt->leader);
 	await_broker(su, nc.broker);
 	enum default_id explained = survey_records(su, &nc, *base);

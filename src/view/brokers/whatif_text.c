@@ -435,6 +435,12 @@ static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
 	case STOP_CRITICAL_PROBLEM:
 		return (struct doubt_text){ "The cluster has a critical problem",
 			"Read the problem in the overview first. A restart can make it worse." };
+	case STOP_NO_OFFSETS:
+		return (struct doubt_text){
+			arena_printf(ar, "Can't count whether topic %s would lose records",
+				wi->doubt_topic),
+			again
+		};
 	case STOP_PENDING:
 	case STOP_NO_DOUBT:
 		break;
