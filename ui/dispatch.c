@@ -17,6 +17,7 @@
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
+#include "ui/terminal/layout.h"
 #include "ui/views/panes.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
@@ -240,10 +241,18 @@ static void console_menu_key(struct console *co, const struct term_event *ev)
 		action_run(co, chosen, "");
 }
 
+static bool answers_unseen_question(const struct console *co, const struct term_event *ev)
+{
+	bool is_asking = co->pr.kind == PROMPT_CONFIRM || co->pr.kind == PROMPT_QUESTION;
+	bool is_hidden = co->width > 0 && layout_frame(co->width, co->height).too_small;
+
+	return is_asking && is_hidden && ev->key != KEYS_ESC;
+}
+
 static void console_take_key(struct console *co, const struct term_event *ev)
 {
 	co->dirty = true;
-	if (ev->key == KEYS_RESIZE || planner_key(co, ev))
+	if (ev->key == KEYS_RESIZE || answers_unseen_question(co, ev) || planner_key(co, ev))
 		return;
 	if (co->pr.kind != PROMPT_NONE) {
 		if (keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)

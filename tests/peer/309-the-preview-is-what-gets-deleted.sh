@@ -87,4 +87,11 @@ for round in 1 2 3; do
     is '... and only these are deleted' "$(deleted)" "$shown"
     keys 2 g
 done
+
+add_topic unseen && wait_text unseen
+keys '*' unseen Enter D && wait_text 'Type the topic' && wait_appraised
+resize 30 8 && wait_text 'too small'
+keys unseen Enter Enter
+resize 100 70
+ok 'a confirmation that is not on the screen takes no answer' wait_text -E "Type the topic.*: *$"
 done_testing
