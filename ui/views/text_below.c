@@ -61,9 +61,13 @@ static const char *hidden_text(const struct screen *sc, struct line_shares share
 	const char *rows = str_counted(ar, n_rows, below->noun);
 	const char *lines = str_counted(ar, n_lines, "line");
 
-	if (n_rows > 0 && n_lines > 0)
-		return arena_printf(ar, "Not shown: %s (Down) and %s (PgDn)", rows, lines);
-	return arena_printf(ar, "Not shown: %s (PgDn)", n_rows > 0 ? rows : lines);
+	if (n_lines == 0)
+		return arena_printf(ar, "Not shown: %s (PgDn)", rows);
+	const char *key = sc->text_tw.top >= n_lines ? "PgUp" : "PgDn";
+
+	if (n_rows == 0)
+		return arena_printf(ar, "Not shown: %s (%s)", lines, key);
+	return arena_printf(ar, "Not shown: %s (Down) and %s (%s)", rows, lines, key);
 }
 
 static void paint_lines(struct screen *sc, int y, int height, struct arena *ar)
