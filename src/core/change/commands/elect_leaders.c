@@ -147,6 +147,8 @@ static const char *unavailable(const struct cluster *cl, const struct command_su
 	/* Old data can't tell. The check says why it is old. */
 	if (cluster_is_stale(cl))
 		return NULL;
+	if (subject->name != NULL && cluster_broker_alive(cl, broker_of(subject)) == KNOW_ABSENT)
+		return "This broker is down. Start it first.";
 	if (topic_count(counts, PT_NOT_PREFERRED) == 0)
 		return "All leaders are the preferred ones.";
 	if (subject->name != NULL && !lacks_leaders(cl, broker_of(subject)))
