@@ -111,7 +111,7 @@ static bool set_route(struct options *opt, enum option_id id, const char *value,
 static bool need_duration(const char *value, dur_ms min, dur_ms max, dur_ms *out, struct err *err)
 {
 	if (!units_parse_dur(value, out))
-		return err_set(err, ERR_USAGE, "not a time: write 500ms, 10s, 2m, 1h, or a number of seconds");
+		return err_set(err, ERR_USAGE, "not a time: write 500ms, 10s, 2m, 1h, 7d, or a number of seconds");
 	if (*out < min || *out > max)
 		return err_set(err, ERR_USAGE, "out of range: between %s and %s",
 			min < 1000 ? "100ms" : UNITS_DUR(min), UNITS_DUR(max));

@@ -192,9 +192,9 @@ static void an_option_is_no_value(void **state)
 static void a_value_off_is_named_with_what_to_write(void **state)
 {
 	assert_refused("topics --timeout 0", "--timeout 0: out of range: between 100ms and 1d");
-	assert_refused("topics --timeout -1", "--timeout -1: not a time: write 500ms, 10s, 2m, 1h, or a number of seconds");
+	assert_refused("topics --timeout -1", "--timeout -1: not a time: write 500ms, 10s, 2m, 1h, 7d, or a number of seconds");
 	assert_refused("topics --timeout 99999999999999999999",
-		"--timeout 99999999999999999999: not a time: write 500ms, 10s, 2m, 1h, or a number of seconds");
+		"--timeout 99999999999999999999: not a time: write 500ms, 10s, 2m, 1h, 7d, or a number of seconds");
 	assert_refused("topics --output xml", "--output xml: is not one of: table, tsv, json, plan, nagios, prometheus");
 	assert_refused("topics --json=yes", "--json takes no value");
 	assert_refused("replay f --speed nan", "--speed nan: not 0 and not a number from 0.01 to 10000");
