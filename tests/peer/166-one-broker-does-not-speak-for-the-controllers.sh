@@ -23,7 +23,10 @@ terminals_stop
 no_faults
 
 given '{brokers: {"1": {cut_off: true}}}'
+alone status --timeout 30 -v --log-file "$scratch/status.log" >"$scratch/answer.log" 2>&1
+ok '... nor is one that has lost them' warns 'Controller +101'
+is '... and kafops leaves it before the deadline' "$(sed -n '/forwarded: /p' "$scratch/status.log")" ''
 inject '{request: "metadata", broker: 1, delay: 2.3}'
 alone status --timeout 30 >"$scratch/answer.log" 2>&1
-ok '... nor is a slow one that has lost them' warns 'Controller +101'
+ok 'a slow bootstrap server that has lost the controllers is left too' warns 'Controller +101'
 done_testing

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "forwarded.h"
 
+#include "base/log.h"
 #include "base/mem.h"
 #include "base/minmax.h"
 #include "base/str.h"
@@ -265,6 +266,7 @@ static void lose_connection(struct forwarded *fw, const struct err *err)
 	enum { RETRIES_MAX = 3 };
 	bool has_blame = err->code == ERR_TIMEOUT && blames_controllers(fw);
 
+	log_put(LOG_INFO, "forwarded", "%s", err->text);
 	klinks_take_failure(fw->kc, fw->conn, err);
 	disconnect(fw);
 	const struct klink *next = choose_link(fw);

@@ -54,10 +54,7 @@ static uint32_t sample_step(const struct metadata *md)
 
 	for (uint32_t i = 0; i < md->n_topics; i++)
 		name_bytes += strlen(md->topics[i].name);
-	uint32_t by_names = (uint32_t)(name_bytes / SAMPLE_NAME_BYTES);
-	uint32_t by_partitions = md->n_partitions / SAMPLE_PARTITIONS;
-
-	return 1 + (by_names > by_partitions ? by_names : by_partitions);
+	return 1 + MAX(name_bytes / SAMPLE_NAME_BYTES, md->n_partitions / SAMPLE_PARTITIONS);
 }
 
 static size_t lagging_in_topic(const struct md_topic *mt)

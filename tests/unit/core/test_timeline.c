@@ -229,6 +229,19 @@ static void a_silent_broker_is_an_event_unless_it_dies(void **unused)
 	assert_string_equal(news(), "broker-down 2 (kafka)\n");
 }
 
+static void a_silence_is_no_event_while_no_server_answers(void **unused)
+{
+	fixture_said(fx, "link 1 up\nlink 2 up\n");
+	pass(0);
+	fixture_said(fx, "link 2 failed\n");
+	model_set_clock(fx->md, (mono_ms){ cluster_last_heard(fixture_cluster(fx)).ms + 1 });
+	pass(60000);
+	assert_string_equal(news(), "");
+	fixture_said(fx, "link 1 up\n");
+	pass(60000);
+	assert_true(str_starts(news(), "broker-silent 2 "));
+}
+
 static void a_run_is_a_few_events_without_its_moves_and_throttles(void **unused)
 {
 	struct run_part part = { .target = { "b", (int32_t[]){ 1 }, .n_replicas = 1 },
@@ -401,6 +414,7 @@ UNIT_MAIN()
 		TEST(a_smaller_isr_waits_for_the_verdict_of_the_model),
 		TEST(the_moment_between_two_controllers_is_no_problem),
 		TEST(a_silent_broker_is_an_event_unless_it_dies),
+		TEST(a_silence_is_no_event_while_no_server_answers),
 		TEST(a_run_is_a_few_events_without_its_moves_and_throttles),
 		TEST(the_counts_tell_an_outage_without_the_moment_of_the_failover),
 		TEST(a_slow_failover_is_no_outage_until_the_controller_is_overdue),

@@ -335,6 +335,19 @@ static void a_broker_that_hangs_is_told_long_before_the_time_out_and_when_it_ans
 	end(&ca);
 }
 
+static void a_broker_that_stops_in_the_middle_of_an_answer_is_silent(void **state)
+{
+	struct call ca;
+
+	begin_silence(&ca, HELLO EXPECT_DISKS "answer " DISKS_BODY ";" EXPECT_DISKS "send 0000; pause; cut", NULL);
+	ca.times.silent = 200; /* the first bytes come before */
+	start_registered(&ca);
+	hear_silence(&ca, true);
+	peer_wait_pause(&ca.peers[0]);
+	peer_go_on(&ca.peers[0]);
+	end(&ca);
+}
+
 /* For as long as it takes another one to be told. */
 static void what_a_broker_has_never_answered_may_take_its_time(void **state)
 {
@@ -896,6 +909,7 @@ UNIT_MAIN()
 		cmocka_unit_test(brokers_that_are_awaited_are_asked_before_the_end_is_told),
 		cmocka_unit_test(brokers_that_come_later_are_asked_and_the_end_is_told_again),
 		cmocka_unit_test(a_broker_that_hangs_is_told_long_before_the_time_out_and_when_it_answers_again),
+		cmocka_unit_test(a_broker_that_stops_in_the_middle_of_an_answer_is_silent),
 		cmocka_unit_test(what_a_broker_has_never_answered_may_take_its_time),
 		cmocka_unit_test(a_broker_that_is_not_registered_any_more_is_let_go_of),
 		cmocka_unit_test(a_broker_at_another_address_is_connected_to_anew),
