@@ -243,7 +243,7 @@ static void console_menu_key(struct console *co, const struct term_event *ev)
 
 static bool answers_unseen_question(const struct console *co, const struct term_event *ev)
 {
-	bool is_asking = co->pr.kind == PROMPT_CONFIRM || co->pr.kind == PROMPT_QUESTION;
+	bool is_asking = co->pr.kind == PROMPT_CONFIRM || co->pr.kind == PROMPT_QUESTION || co->pr.kind == PROMPT_OVERWRITE;
 	bool is_hidden = co->width > 0 && layout_frame(co->width, co->height).too_small;
 
 	return is_asking && is_hidden && ev->key != KEYS_ESC;
