@@ -49,9 +49,12 @@ ok '... with a note' warns 'Retention on broker 2 can delete up to'
 no_faults
 inject '{request: "offsets", fail: 6}'
 is 'offsets that fail for another reason are not safe' "$(verdict 1)" '5 "unknown"'
-ok '... and the answer says why' prints 'clips would lose records: its leader is changing' 1
+ok '... and the answer says why' prints 'clips would lose records, because a query' 1
 is '... unless the loss is accepted' "$(verdict 1 --accept-data-loss)" "$safe"
 no_faults
+clips '{withholds_end: true}'
+is '... nor do they become safe between two rounds' "$(verdict 1 --wait --for 7s)" '5 "unknown"'
+clips '{withholds_end: false}'
 inject '{broker: 2, drop: true}'
 ok 'an unreachable replica that may lead next is a note' prints 'Not checked: whether broker 2 keeps fewer' 1
 no_faults
@@ -89,8 +92,11 @@ inject '{request: "offsets", fail: 29}'
 is '... or the login may not read offsets' "$(verdict 1)" "$safe"
 ok '... which is a note' warns 'Not checked: whether broker 2 has already deleted records'
 no_faults
+inject '{request: "offsets", broker: 2, fail: 6}'
+is "the follower's own failure is not safe" "$(verdict 1)" '5 "unknown"'
+no_faults
 inject '{request: "dirs", broker: 2, fail: 31}'
-is '... and unknown sizes are a note' "$(verdict 1)" "$safe"
+is 'unknown sizes are a note' "$(verdict 1)" "$safe"
 ok '... which names the broker' warns 'log dirs of broker 2 are unknown'
 no_faults
 

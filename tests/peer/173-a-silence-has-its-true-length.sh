@@ -28,8 +28,9 @@ await_both 'answers again'
 poll has_gap
 ok 'a gap begins with the last answer, not when the silence is noticed' test "$(gap_begins)" -lt $((lost + 2000))
 
-inject '{request: "metadata", broker: 1, hold: true}'
+# A request that was answered just before would be an empty case, but no failure.
 forget_requests
+inject '{request: "metadata", broker: 1, hold: true}'
 poll is_asked '1 metadata'
 kill -STOP "$recorder"
 n_lines=$(wc -l <log)
@@ -37,6 +38,7 @@ n_lines=$(wc -l <log)
 poll has_passed $(($(now_ms) + 7000))
 forget_requests
 kill -CONT "$recorder"
+poll has_passed $(($(now_ms) + 500))
 no_faults
 poll is_asked '1 metadata'
 is "a broker isn't silent for the time that kafops was suspended" \

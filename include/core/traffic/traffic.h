@@ -37,6 +37,7 @@ struct log_range {
 /* Of TRAFFIC_FOLLOWER_STARTS. */
 struct follower_start {
 	bool is_known;
+	int16_t error;
 	int32_t broker;
 	int64_t start;
 };
@@ -57,6 +58,7 @@ struct partition_log {
 	const char *topic; /* one pointer for all partitions of the topic */
 	int32_t partition;
 	int16_t error;
+	int16_t last_error;     /* of the last whole round, from the leader or else the follower */
 	bool is_skipped;        /* by the last round, which was narrow; so `range` is older */
 	uint32_t used;          /* the last round that needed it */
 	uint32_t sampled_since; /* each round from this one on has a sample; 0: the last has none */

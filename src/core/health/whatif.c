@@ -286,16 +286,17 @@ static void doubt_offsets(
 	struct stop_survey *su, const struct newcomer *nc, const struct newcomer_loss *loss)
 {
 	const struct partition_log *log = traffic_log(su->cl->traffic, nc->tp->name, nc->pt->id);
-	bool is_open =
-		loss->is_unchecked || (loss->cause == LOSS_BY_RETENTION && !is_counted(loss));
+	bool is_uncounted = loss->cause == LOSS_BY_RETENTION && loss->amount.records < 0;
 
-	if (!is_open || !log || !su->question->is_live || su->question->accepts_loss)
+	if (!su->question->is_live || su->question->accepts_loss || !log)
 		return;
-	bool has_failed = log->error != 0 || log->range.start < 0;
-	bool is_lasting = log->error == ERROR_TOPIC_FORBIDDEN || log->error == ERROR_OLD_FORMAT;
+	if (log->last_error == ERROR_TOPIC_FORBIDDEN || log->last_error == ERROR_OLD_FORMAT)
+		return;
+	/* Without a failure, the replica may have become smaller only since the last round. */
+	bool has_failed = log->last_error != 0 || log->range.end < 0;
 
-	if (has_failed && !is_lasting &&
-		doubt(su, STOP_NO_OFFSETS, nc->broker, log_failure(su->cl, log)))
+	if ((is_uncounted || (loss->is_unchecked && has_failed)) &&
+		doubt(su, STOP_NO_OFFSETS, nc->broker, NULL))
 		su->wi->doubt_topic = arena_strdup(su->wi->ar, nc->tp->name);
 }
 
@@ -382,7 +383,7 @@ static void survey_omitted_leader(struct stop_survey *su, const struct topic *tp
 		add_leader_harm(su, &nc, harm);
 }
 
-/* Only kafops may fail to reach the broker. The controller then elects it. */
+/* The controller may still reach a broker that kafops can't, and then elects it. */
 static void note_unreached_leader(
 	struct stop_survey *su, const struct partition *pt, int32_t next_leader)
 {

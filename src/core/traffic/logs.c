@@ -169,11 +169,11 @@ void logs_take_follower(struct traffic *tr, const struct traffic_answer *an, int
 {
 	for (uint32_t i = 0; i < an->offsets.n; i++) {
 		const struct reported_offset *one = &an->offsets.v[i];
-
-		if (one->error != 0 || one->offset < 0 || one->offset > OFFSET_MAX)
-			continue;
 		struct partition_log *log = log_need(tr, logs_need(tr, one->topic), one->partition);
 
+		log->incoming_follower.error = one->error;
+		if (one->error != 0 || one->offset < 0 || one->offset > OFFSET_MAX)
+			continue;
 		log->incoming_follower.is_known = true;
 		log->incoming_follower.broker = broker;
 		log->incoming_follower.start = one->offset;
@@ -247,6 +247,7 @@ static void publish_topic(
 		log->range = log->incoming;
 		log->leader_end = log->incoming_leader_end;
 		log->follower = log->incoming_follower;
+		log->last_error = log->error != 0 ? log->error : log->follower.error;
 		if (log->range.start >= 0)
 			log->last_start = log->range.start;
 		if (is_new) {

@@ -75,8 +75,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	call_report(fw->kc, &call, &result);
 }
 
-/* Of the fastest broker, or of the bootstrap server until a listed one has answered. -1: unknown.
- */
+/* Of the fastest broker, or of the last used link if none is up. -1: unknown. */
 static dur_ms round_trip(const struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;

@@ -437,9 +437,11 @@ static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
 			"Read the problem in the overview first. A restart can make it worse." };
 	case STOP_NO_OFFSETS:
 		return (struct doubt_text){
-			arena_printf(ar, "Can't count whether topic %s would lose records",
+			arena_printf(ar,
+				"Can't check whether topic %s would lose records, because a query "
+				"for its offsets has failed",
 				wi->doubt_topic),
-			again
+			"Try again. If it keeps failing, --accept-data-loss skips this check."
 		};
 	case STOP_PENDING:
 	case STOP_NO_DOUBT:
