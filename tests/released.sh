@@ -1,12 +1,12 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# What the first release wrote and took still works: its files and names are in tests/released.
+# What earlier releases wrote and took still works: their files and names are in tests/released.
 . "$(dirname "$0")/tui/lib.sh"
 
 released=$top_srcdir/tests/released
 command -v jq >/dev/null || { echo "1..0 # SKIP jq is missing"; exit 0; }
 mkdir -p "$scratch/.local/state/kafops"
-cp "$released"/{deletion.trace,groups.trace,selection.txt,config} "$scratch"
+cp "$released"/{deletion.trace,groups.trace,bbf8009b/outage.trace,selection.txt,config} "$scratch"
 cp "$released/journal" "$scratch/.local/state/kafops"
 chmod -R go= "$scratch/.local" "$scratch/config"
 cd "$scratch" || exit 1
@@ -35,12 +35,14 @@ ok 'the request without an answer is the only warning' same "$(jq -r '.warnings[
 	'delete-topics 1a2aa514890ff821: outcome unknown'
 ok '... and there is one' same "$(jq '.warnings | length' journal.json)" 1
 
-cp "$released/78d5035/journal" .local/state/kafops/journal
-kafops journal --json >journal.json
-values_2() { jq -nS --slurpfile old "$released/78d5035/journal" --slurpfile now journal.json "$1"; }
-ok 'each record of version 2 is read with all its values' \
-	same "$(values_2 '[$old, $now[0].items] | transpose[] | .[0] as $o | .[1] | with_entries(select(.key | in($o)))')" "$(values_2 '$old[]')"
-ok '... and without a warning' same "$(jq '.warnings | length' journal.json)" 0
+for commit in 78d5035 bbf8009b; do
+	cp "$released/$commit/journal" .local/state/kafops/journal
+	kafops journal --json >journal.json
+	values_2() { jq -nS --slurpfile old "$released/$commit/journal" --slurpfile now journal.json "$1"; }
+	ok "each record of commit $commit is read with all its values" \
+		same "$(values_2 '[$old, $now[0].items] | transpose[] | .[0] as $o | .[1] | with_entries(select(.key | in($o)))')" "$(values_2 '$old[]')"
+	ok '... and without a warning' same "$(jq '.warnings | length' journal.json)" 0
+done
 cp "$released/journal" .local/state/kafops/journal
 
 # ---- trace ----
@@ -57,6 +59,10 @@ ok 'a trace of rounds shows its groups' wait_text -E '^> billing.*losing-data'
 keys Enter
 ok '... their offsets' wait_text '5 records deleted unread from orders 0'
 ok '... and why a read failed' wait_text 'this login needs READ on'
+console_start 120x24 KAFOPS_VIEW=topics replay outage.trace --speed 0
+ok 'a trace of version 2 plays to its end' wait_text 'end of replay'
+ok '... where a broker is down' wait_text '2/3 brokers'
+ok '... and has the sizes' wait_text -E 'orders .* 229 MiB'
 
 # ---- selection ----
 for command in load-marks load-selection; do
@@ -103,14 +109,21 @@ else
 fi
 
 # ---- names ----
-# options COMMAND: as its help lists them.
+# options_of COMMAND: as its help lists them.
+options_of() { kafops help "$1" | grep -E '^  -' | sed 's/   .*//' | tr ', ' '\n\n' | grep '^-' | sort -u; }
 # The first release listed the options of all commands for the console.
 options() {
 	for page in $(if [ "$1" = console ]; then sed -n 's/^command \([a-z]*\) .*/\1/p' "$released/names"; else echo "$1"; fi); do
-		kafops help "$page"
-	done | grep -E '^  -' | sed 's/   .*//' | tr ', ' '\n\n' | grep '^-' | sort -u
+		options_of "$page"
+	done | sort -u
 }
 while read -r _ command rest; do
 	ok "$command has each option that it had" same "$(comm -23 <(tr ' ' '\n' <<<"$rest" | sort -u) <(options "$command"))" ''
 done < <(grep '^command ' "$released/names")
+lost_options() {
+	grep '^command ' "$released/bbf8009b/names" | while read -r _ command rest; do
+		comm -23 <(tr ' ' '\n' <<<"$rest" | sort -u) <(options_of "$command") | sed "s/^/$command /"
+	done
+}
+ok 'each command has the options of release 1.2' same "$(lost_options)" ''
 done_testing

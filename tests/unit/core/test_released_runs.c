@@ -58,20 +58,27 @@ static void the_runs_are_written_as_they_were_read(void **state)
 	assert_run_is_whole("runs/version-6.json", 1, 0);
 	assert_run_is_whole("runs/version-7.json", 1, 0);
 	assert_run_is_whole("runs/version-8.json", 0, 2);
+	assert_run_is_whole("bbf8009b/unfinished.json", 0, 2);
 }
 
-static void the_plan_is_written_as_it_was_read(void **state)
+static void assert_plan_is_whole(const char *name)
 {
 	struct plan *plan = plan_new();
 	struct strbuf out;
 
-	plan_read(plan, text, load("78d5035/plan.json"), PLAN_USE_NONE);
+	plan_read(plan, text, load(name), PLAN_USE_NONE);
 	assert_int_equal(plan->n_findings, 0);
 	strbuf_init(&out);
 	plan_write(&out, plan, true);
 	assert_string_equal(out.s, text);
 	strbuf_fini(&out);
 	plan_free(&plan);
+}
+
+static void the_plans_are_written_as_they_were_read(void **state)
+{
+	assert_plan_is_whole("78d5035/plan.json");
+	assert_plan_is_whole("bbf8009b/plan.json");
 }
 
 static void the_draft_has_its_finding_its_plan_and_its_edit(void **state)
@@ -109,13 +116,31 @@ static void a_draft_of_format_5_has_its_pin_and_its_reasons(void **state)
 	fixture_plan_free(&fp);
 }
 
+static void a_draft_of_format_6_has_its_edit_and_its_throttle(void **state)
+{
+	struct fixture_plan *fp = fixture_plan_new(3);
+	const struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
+	const struct strbuf draft = { .s = text, .len = load("bbf8009b/drain.draft") };
+	bool is_whole = false;
+	struct plan_editor *ed = plan_draft_read(&draft, &fa, &is_whole);
+
+	assert_true(is_whole);
+	assert_int_equal(ed->plan->n, 3);
+	assert_int_equal(ed->plan->v[0].replicas[0], 2);
+	assert_true(plan_edit_is_pinned(ed, (struct plan_key){ "orders", 0 }));
+	assert_int_equal(ed->choices.throttle, 1000000);
+	plan_editor_free(&ed);
+	fixture_plan_free(&fp);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_runs_are_written_as_they_were_read),
-		cmocka_unit_test(the_plan_is_written_as_it_was_read),
+		cmocka_unit_test(the_plans_are_written_as_they_were_read),
 		cmocka_unit_test(the_draft_has_its_finding_its_plan_and_its_edit),
 		cmocka_unit_test(a_draft_of_format_5_has_its_pin_and_its_reasons),
+		cmocka_unit_test(a_draft_of_format_6_has_its_edit_and_its_throttle),
 	};
 
 	return cmocka_run_group_tests_name("core/released_runs", tests, NULL, NULL);

@@ -159,6 +159,33 @@ static void read_sample(const char *name, struct strbuf *text)
 	fclose(file);
 }
 
+static void files_of_format_3_open_whole(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct saved_state saved = { 0 };
+	struct strbuf text;
+
+	read_sample("bbf8009b/outage.events", &text);
+	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
+	strbuf_fini(&text);
+	assert_int_equal(rd.n_damaged, 0);
+	assert_string_equal(lines_of(&tl, tl.n - 8),
+		"kafops-change reset group billing, 1 offset: orders:0 (40 to 50), by oncall\n"
+		"kafops-change change 1 setting: logs sink.url "
+		"(https://a.example to (hidden)), by oncall\n"
+		"kafops-change change 1 setting: logs retention.ms "
+		"(604800000 to 3000000), by oncall\n"
+		"config-changed logs sink.url: https://a.example to (hidden)\n"
+		"config-changed logs retention.ms: set to 3000000\n"
+		"broker-down 3 (127.0.0.1): 2 partitions changed\nbroker-up 3 (127.0.0.1)\n"
+		"isr-expanded broker 3 joined the ISR of 2 partitions of 2 topics\n");
+	read_sample("bbf8009b/outage.state", &text);
+	assert_true(saved_state_read(&saved, &text, NULL));
+	assert_string_equal(saved_state_find(&saved, SAVED_CONFIG, "logs", -1)->value,
+		"retention.ms=3000000\nsink.url=(hidden)\n");
+	saved_state_fini(&saved);
+}
+
 static void a_file_of_format_2_opens_whole(void **unused)
 {
 	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
@@ -216,6 +243,7 @@ UNIT_MAIN()
 		TEST(a_damaged_line_costs_only_its_event),
 		TEST(files_of_format_1_open_whole),
 		TEST(a_file_of_format_2_opens_whole),
+		TEST(files_of_format_3_open_whole),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

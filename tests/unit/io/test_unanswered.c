@@ -6,6 +6,7 @@
 #include <limits.h>
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -197,6 +198,25 @@ static void an_outage_is_as_old_as_its_first_open_request(void **unused)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, make_folder, remove_folder)
 
+static void a_note_of_release_1_2_opens_whole(void **unused)
+{
+	const char *top = getenv("top_srcdir");
+	struct unanswered_note note = { 0 };
+	char sample[PATH_MAX], text[256] = "";
+
+	str_printf(
+		sample, sizeof(sample), "%s/tests/released/bbf8009b/unanswered", top ? top : ".");
+	FILE *file = fopen(sample, "r");
+
+	assert_non_null(file);
+	assert_true(fread(text, 1, sizeof(text) - 1, file) > 0);
+	fclose(file);
+	assert_true(unanswered_parse(&note, text));
+	assert_int_equal(note.n, 1);
+	assert_int_equal(note.v[0].broker, 1);
+	assert_int_equal(note.v[0].sent.ms, 1799119650521);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -211,6 +231,7 @@ UNIT_MAIN()
 		TEST(a_locked_or_unknown_note_allows_nothing),
 		TEST(a_damaged_note_counts_as_one_request_at_each_broker),
 		TEST(an_outage_is_as_old_as_its_first_open_request),
+		TEST(a_note_of_release_1_2_opens_whole),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

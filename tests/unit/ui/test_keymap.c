@@ -78,14 +78,15 @@ static void names_of_earlier_versions_still_work(void **state)
 	assert_int_equal(keymap_by_name(IN_BROKERS, "mark"), ACTION_NONE);
 }
 
-static void names_of_the_first_release_still_work(void **state)
+/* Returns the number of names. */
+static size_t assert_names_work(const char *file)
 {
 	const char *top = getenv("top_srcdir");
 	char path[4096], line[4096], name[64];
 	size_t n = 0;
 	FILE *f;
 
-	snprintf(path, sizeof(path), "%s/tests/released/names", top != NULL ? top : ".");
+	snprintf(path, sizeof(path), "%s/tests/released/%s", top != NULL ? top : ".", file);
 	f = fopen(path, "r");
 	assert_non_null(f);
 	while (fgets(line, sizeof(line), f) != NULL)
@@ -95,7 +96,13 @@ static void names_of_the_first_release_still_work(void **state)
 			n++;
 		}
 	fclose(f);
-	assert_int_equal(n, 45);
+	return n;
+}
+
+static void names_of_earlier_releases_still_work(void **state)
+{
+	assert_int_equal(assert_names_work("names"), 45);
+	assert_int_equal(assert_names_work("bbf8009b/names"), 167);
 }
 
 static void a_key_has_a_name(void **state)
@@ -175,7 +182,7 @@ UNIT_MAIN()
 		cmocka_unit_test(every_action_has_help_and_a_way_to_it),
 		cmocka_unit_test(names_are_given_once),
 		cmocka_unit_test(names_of_earlier_versions_still_work),
-		cmocka_unit_test(names_of_the_first_release_still_work),
+		cmocka_unit_test(names_of_earlier_releases_still_work),
 		cmocka_unit_test(a_key_has_a_name),
 		cmocka_unit_test(a_line_of_help_is_one_line),
 		cmocka_unit_test(keys_that_tmux_screen_and_flow_control_take_are_not_used),
