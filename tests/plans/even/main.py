@@ -8,6 +8,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 
+import comparison
 import examples
 import generator
 import tap
@@ -25,6 +26,7 @@ LEAST_HOLDING = {"plain": 0.95, "leaders": 0.95, "variants": 0.8}
 MOST_LEADER_CHANGES = 1.5  # times those of the release
 
 GROUPS = {"plain": generator.JOBS, "leaders": generator.LEADER_JOBS, "variants": generator.VARIANTS}
+EXTRAS = ("examples", "comparison")
 RULES = "each plan follows the rules"
 ADMITS = "a plan that misses a limit says so"
 NO_FALSE_WARNING = "a plan that holds has no warning about its balance"
@@ -136,11 +138,13 @@ def claim_all(verdicts):
 
 def main(seeds, words):
     known = [job for jobs in GROUPS.values() for job in jobs]
-    jobs = [job for word in words if word != "examples" for job in GROUPS.get(word, [word])]
+    jobs = [job for word in words if word not in EXTRAS for job in GROUPS.get(word, [word])]
     if not set(jobs) <= set(known):
-        sys.exit("LAYOUTS_ONLY takes these words: " + " ".join(["examples", *GROUPS, *known]))
+        sys.exit("LAYOUTS_ONLY takes these words: " + " ".join([*EXTRAS, *GROUPS, *known]))
     if "examples" in words:
         examples.run(PROGRAM)
+    if "comparison" in words:
+        comparison.run(PROGRAM, seeds)
     if jobs:
         claim_all(list(try_cases(seeds, jobs)))
     print(f"1..{len(tap.results)}")

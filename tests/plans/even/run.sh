@@ -7,8 +7,9 @@
 #   run.sh         `make truth-layouts`
 #
 # From outside: LAYOUTS_PROGRAM (another kafops), LAYOUTS_SEEDS (1 to 35), LAYOUTS_ONLY (examples, plain,
-# leaders, variants, or jobs of generator.py), LAYOUTS_QUICK (plan each case only once), LAYOUTS_RELEASE
-# (the program whose leader changes are the yardstick, or none), LAYOUTS_AT_ONCE (cases at a time).
+# leaders, variants, comparison, or jobs of generator.py), LAYOUTS_QUICK (plan each case only once),
+# LAYOUTS_RELEASE (the program whose leader changes are the yardstick, or none), LAYOUTS_AT_ONCE (cases at
+# a time).
 
 # shellcheck source=../../lib/harness.sh
 . "$(dirname "$0")/../../lib/harness.sh"
