@@ -60,7 +60,7 @@ print_screens()
     wait_text -E '^ HEALTHY'
     print_incident
     keys 1
-    wait_text -E '^. +5 +up .*━'
+    wait_text -E '^. +5 +up .*[0-9] [KM]iB'
     wait_gone 'In progress'
     print_screen overview '^ HEALTHY'
     keys 2
