@@ -39,7 +39,7 @@ none_in_process()
     no_secret "/proc/$pid/cmdline" && no_secret "/proc/$pid/environ"
 }
 # dirs_filled N: so many dirs have a size, and nothing stands behind them that says why it may be old.
-dirs_filled() { [ "$(screen | grep -Ec '^.. +[123] .* online +([^ ]+ +)?[0-9]+K .* 127\.0\.0\.1:[0-9]+ *$')" = "$1" ]; }
+dirs_filled() { [ "$(screen | grep -Ec '^.. +[123] .* online +([^ ]+ +)?[0-9]+K [^a-z]*$')" = "$1" ]; }
 
 # ---- each protocol ----
 
