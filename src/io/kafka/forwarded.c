@@ -75,16 +75,17 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	call_report(fw->kc, &call, &result);
 }
 
-/* Of the fastest broker, or of the last used link if none is up. -1: unknown. */
+/* Of the fastest broker. Before any answer, only the handshake shows how slow the link is. */
 static dur_ms round_trip(const struct forwarded *fw)
 {
-	const struct kclient *kc = fw->kc;
-	const struct klink *used = klink_find(kc, fw->broker);
+	const struct klink *used = klink_find(fw->kc, fw->broker);
 	dur_ms least = -1;
 
-	for (size_t i = 0; i < kc->n_links; i++)
-		if (kc->links[i]->state == LINK_UP)
-			least = dur_sooner(least, kc->links[i]->latency);
+	for (size_t i = 0; i < fw->kc->n_links; i++)
+		if (fw->kc->links[i]->state == LINK_UP)
+			least = dur_sooner(least, fw->kc->links[i]->latency);
+	if (least < 0 && used && used->latency < 0)
+		return dur_longer(mono_since(used->up_at, used->listened), -1);
 	return least < 0 && used ? used->latency : least;
 }
 
