@@ -22,6 +22,7 @@ records() { timeout 60 kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$1" -p 0 -e -q "${@:2}
 isr_of() { items '.isr | sort | join("")' describe --topic "$1" | sort -u; }
 kafka_offline() { kcat -L -J -b "$KAFOPS_BOOTSTRAP" | jq '[.topics[].partitions[] | select(.leader < 0)] | length'; }
 raw() { PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/e2e/raw_client.py" "$KAFOPS_BOOTSTRAP" "$@"; }
+has_passed() { [ "$(now_ms)" -ge "$1" ]; }
 said() { tr -s ' \n' ' ' <said.log | grep -qE -- "$1"; }
 says() { batch "${@:2}" >said.log 2>&1; said "$1"; }
 
@@ -62,6 +63,8 @@ both_brokers_stop()
     wait_text '6 partitions offline'
     console_select 0
     wait_text -E 'Offline +6 '
+    # The history keeps no count that lasts less than 2 s.
+    local kept_at=$(($(now_ms) + 2500))
 
     ok 'the last leader comes first' says "^To lose the least, start broker 2 with its data. Don't start broker 3 yet" rescue
     diag <said.log
@@ -69,6 +72,7 @@ both_brokers_stop()
     ok '... and in status' says "Start broker 2 first.*Don't start broker 3 yet" status
     must sandbox kafka configs --alter --topic erased --add-config min.insync.replicas=1
     ok 'the recreation announces a stray folder' says 'to a -stray folder' rescue --topic solo
+    poll has_passed "$kept_at"
     ok '... and succeeds' rescue_as_printed solo
     ok '... and the partition is called emptied' wait_text 'emptied'
 }
