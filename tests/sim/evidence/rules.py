@@ -66,8 +66,6 @@ def find_history():
 
 
 def is_tested(rule, test):
-    if test == "none":
-        return False
     name, text, replacement = REMOVALS[rule]
     path = TOP / name
     source = path.read_text()

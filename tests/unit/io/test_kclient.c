@@ -18,6 +18,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/types/ids.h"
 #include "core/cluster/metadata.h"
+#include "io/clock.h"
 #include "io/evq.h"
 #include "io/polls/schedule.h"
 #include "tests/lib/peer.h"
@@ -344,6 +345,63 @@ static void a_broker_that_stops_in_the_middle_of_an_answer_is_silent(void **stat
 	start_registered(&ca);
 	hear_silence(&ca, true);
 	peer_wait_pause(&ca.peers[0]);
+	peer_go_on(&ca.peers[0]);
+	end(&ca);
+}
+
+static void hear_any_silence(struct call *ca)
+{
+	for (bool is_silent = false; !is_silent;) {
+		struct event *ev = hear_in(ca, EV_LINK, 3, LINK_UP);
+
+		is_silent = ev->u.link->error[0] != '\0';
+		event_free(&ev);
+	}
+}
+
+static void need_new_metadata(struct call *ca)
+{
+	ca->needs.metadata_from = (mono_ms){ clock_mono().ms + 1 };
+	kclient_need(ca->kc, &ca->needs);
+}
+
+#define EXPECT_METADATA "expect Metadata 5 ffffffff 00;"
+#define METADATA_OF_U "00000000 00000001 00000003 0001 68 00000001 ffff 0001 63 00000003 00000001 0000 0001 75 00 00000000"
+
+/* Broker 3 can't be silent while its first DescribeConfigs is open, so the test decides when it is. */
+static void an_answer_from_before_a_silence_is_not_taken_for_a_newer_one(void **state)
+{
+	struct call ca;
+
+	begin(&ca, ASK_METADATA | ASK_DISKS | ASK_SETTINGS,
+		HELLO EXPECT_METADATA EXPECT_DISKS "expect DescribeConfigs 1;"
+		"answer-to 2 " METADATA_BODY "; answer-to 3 " DISKS_BODY ";" EXPECT_DISKS "pause;"
+		EXPECT_METADATA "answer-to 4 " CONFIGS_BODY "; pause; answer-to 5 " DISKS_BODY ";"
+		EXPECT_METADATA "answer-to 6 " METADATA_BODY "; answer-to 7 " METADATA_OF_U "; pause; cut",
+		"pause;" HELLO EXPECT_DISKS "pause; cut");
+	ca.opt.once = false;
+	ca.times.is_alone = true;
+	ca.times.slow = 0;
+	ca.times.silent = 500;
+	ca.times.pace[POLL_METADATA].every = ca.times.pace[POLL_TOPICS].every = 1000000;
+	ca.times.pace[POLL_DISKS].every = 1;
+	ca.times.pace[POLL_DISKS].bytes_per_s = 0;
+	start_registered(&ca);
+	hear_present(&ca, EV_METADATA, 3);
+	peer_go_on(&ca.peers[1]);
+	hear_link(&ca, 4, LINK_UP);
+	peer_wait_pause(&ca.peers[0]);
+	need_new_metadata(&ca);
+	peer_go_on(&ca.peers[0]);
+	hear_any_silence(&ca);
+	peer_go_on(&ca.peers[1]);
+	hear_link(&ca, 4, LINK_FAILED);
+	need_new_metadata(&ca);
+	peer_go_on(&ca.peers[0]);
+	struct event *ev = hear(&ca, EV_METADATA, 3);
+
+	assert_string_equal(ev->u.metadata->md.topics[0].name, "u");
+	event_free(&ev);
 	peer_go_on(&ca.peers[0]);
 	end(&ca);
 }
@@ -910,6 +968,7 @@ UNIT_MAIN()
 		cmocka_unit_test(brokers_that_come_later_are_asked_and_the_end_is_told_again),
 		cmocka_unit_test(a_broker_that_hangs_is_told_long_before_the_time_out_and_when_it_answers_again),
 		cmocka_unit_test(a_broker_that_stops_in_the_middle_of_an_answer_is_silent),
+		cmocka_unit_test(an_answer_from_before_a_silence_is_not_taken_for_a_newer_one),
 		cmocka_unit_test(what_a_broker_has_never_answered_may_take_its_time),
 		cmocka_unit_test(a_broker_that_is_not_registered_any_more_is_let_go_of),
 		cmocka_unit_test(a_broker_at_another_address_is_connected_to_anew),
