@@ -18,6 +18,9 @@ prepare()
     keys ":plan $scratch/$1.json" Enter && wait_text '1 partition changes' && keys c 1MB
 }
 
+# The list is empty until the console has read the runs.
+resume() { keys :runs Enter "/$1" Enter && wait_text -E "^> .*$1" && keys Enter c && answer yes; }
+
 begin() { prepare "$1" && confirm_run && poll has_requests "change order $1=" 1; }
 
 brokers_with '{kraft: true, ends_moves: false, brokers: {"1": {}, "2": {}, "3": {}},
@@ -94,7 +97,7 @@ ok 'Ctrl-C ends the console' ended_with 130
 ok '... and the process of its run' has_no_run_process
 ok '... and says how to resume' stderr_has '--resume third-'
 open_console
-keys :runs Enter /third Enter Enter c && answer yes
+resume third
 poll has_state third running
 keys :quit Enter && answer interrupt
 ended_with 0
@@ -108,6 +111,6 @@ prepare fourth && confirm_run
 ok "the console says if a run's process can't start" wait_text "can't start its process"
 is '... and nothing is sent' "$(requests 'change order fourth=')" 0
 open_console
-keys :runs Enter /fourth Enter Enter c && answer yes
+resume fourth
 ok '... until the run is resumed' poll has_requests 'change order fourth=' 1
 done_testing

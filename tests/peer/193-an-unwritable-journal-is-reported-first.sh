@@ -13,7 +13,7 @@ ok 'a read-only console needs no journal' screen_lacks 'Changes are disabled'
 console_start XDG_STATE_HOME="$scratch/home/state" --operate --bootstrap-server "$address"
 ok 'a console that may change the cluster reports it at the start' wait_text "Changes are disabled: can't write to the journal"
 wait_text orders
-ok '... and in line 1' screen_has -E '^ HEALTHY .*READ-ONLY'
+ok '... and in line 1' wait_text -E '^ HEALTHY .*READ-ONLY'
 keys D
 ok '... and in the check' wait_text 'Changes are disabled'
 ok '... without asking for a confirmation' screen_lacks -E '[Tt]ype '
