@@ -1,12 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Prints the table of doc/speed.md that compares the plans of kafops with those of Kafka's --generate.
-
-`kafops plan --broker-list` stands in for --generate. tests/plans/layouts.py shows that they agree.
-"""
+"""Prints the table of doc/speed.md that compares the plans of kafops with those of Kafka's --generate."""
 
 import dataclasses
 import json
+import os
 import statistics
+import subprocess
 
 import generator
 import tap
@@ -15,6 +14,7 @@ from measures import EVENNESS, Loads, by_size, copied
 from scripted import serving
 
 SECONDS = 300  # for one plan
+TOOL = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand"
 JOBS = {"drain": "Drain a broker", "add1": "Add a broker"}
 PLANNERS = ("kafops", "`--generate`")
 MEASURES = ("bytes", "replicas", "leaders")
@@ -28,9 +28,21 @@ def generate_options(case, folder):
     return ["--topics-to-move-json-file", str(path), "--broker-list", ",".join(map(str, case.members))]
 
 
-def percentages(case, plan):
+def generate(cluster):
+    """Returns the plan of Kafka's tool, in the form of `kafops plan --json`."""
+    cluster.patch({"kraft": False})  # the tool can't read the scripted version of DescribeCluster
+    command = ["java", "-cp", os.environ["KAFKA_JARS"] + "/*", TOOL, "--generate",
+               "--bootstrap-server", cluster.address(), *generate_options(cluster.case, cluster.folder)]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=SECONDS)
+    _, heading, proposal = done.stdout.partition("Proposed partition reassignment configuration")
+    assert heading, f"Kafka's tool has no plan: {done.stdout[:300]}"
+    return [{"topic": row["topic"], "partition": row["partition"], "target_replicas": row["replicas"],
+             "target_log_dirs": row["log_dirs"]} for row in json.loads(proposal)["partitions"]]
+
+
+def percentages(case, items):
     """The part of all bytes that is copied, and each measure's largest distance from a fair share."""
-    after = apply(case, plan.items)
+    after = apply(case, items)
     stored = sum(part.size * len(replicas) for part, replicas in zip(case.partitions, case.before.lists))
     # The shares of a drain assume that the other replicas stay, but --generate moves those too.
     loads = Loads(dataclasses.replace(case, goal="rebalance"), after, case.members)
@@ -42,9 +54,8 @@ def measure_planners(program, seed, job):
     """Returns the percentages in the order of PLANNERS."""
     case = generator.make_case(seed, job)
     with serving(case) as cluster:
-        ours = cluster.plan(program, SECONDS)
-        cluster.case = dataclasses.replace(case, options=generate_options(case, cluster.folder))
-        theirs = cluster.plan(program, SECONDS)
+        ours = cluster.plan(program, SECONDS).items
+        theirs = generate(cluster)
     rows = [percentages(case, ours), percentages(case, theirs)]
     for planner, row in zip(PLANNERS, rows):
         tap.note(f"{job}, seed {seed}, {planner}: " + " ".join(f"{value:.1f}" for value in row))

@@ -29,6 +29,12 @@ elif [ -z "$release" ]; then
     release=$(program_of bbf8009b) || bail_out "can't build bbf8009b"
 fi
 
+if [[ $only == *comparison* ]]; then
+    need_kafka 3.9.1
+    KAFKA_JARS=$(bash -c '. "$0/scripts/lib.sh" && jars 3.9.1' "$top_srcdir") || bail_out "can't download Kafka"
+    export KAFKA_JARS
+fi
+
 env LD_PRELOAD= KAFOPS="${LAYOUTS_PROGRAM:-$KAFOPS}" PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
     LAYOUTS_RELEASE="$release" LAYOUTS_AT_ONCE="$at_once" TMPDIR="$scratch" PYTHONPATH="$top_srcdir/tests/plans" \
     python3 -B "$top_srcdir/tests/plans/even/main.py" "$seeds" "$only" &

@@ -78,11 +78,13 @@ class Cluster:
                    if after.lists[index] != before.lists[index] or after.dirs[index] != before.dirs[index]]
         self.patch(topics_patch(self.case, after, changed))
 
+    def address(self):
+        return (self.folder / "address").read_text().strip()
+
     def plan(self, program, seconds):
         """Fails an assertion if the program gives no plan in time."""
-        address = (self.folder / "address").read_text().strip()
         args = [program, "plan", *self.case.options, *disk_options(self.case), "--json",
-                "--bootstrap-server", address, "--timeout", f"{seconds}s"]
+                "--bootstrap-server", self.address(), "--timeout", f"{seconds}s"]
         env = dict(line.split("=", 1) for line in os.environ["PROGRAM_ENV"].splitlines())
         env["HOME"] = str(self.folder)
         try:
