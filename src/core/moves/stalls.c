@@ -16,9 +16,9 @@ static bool waits_for_its_turn(struct moves *all, const struct copy *copy)
 	return others.ms && mono_since(copy->seen, others) < copy->patience;
 }
 
-static bool shares_rate(struct moves *all, const struct move *mv, const struct copy *copy)
+static bool shares_rate(struct moves *all, const struct copy *copy)
 {
-	if (move_is_between_dirs(mv) || copy->throttle == INT64_MAX)
+	if (copy->throttle == INT64_MAX)
 		return false;
 	if (!all->sharers)
 		all->sharers = throttle_sharers_of(all->cl);
@@ -36,7 +36,7 @@ static enum move_blocker cause_by_sizes_and_throttles(
 		return is_unchanged ? MOVE_OLD_COPY : MOVE_NOT_IN_ISR;
 	if (copy->has_leader_throttle)
 		return MOVE_LEADER_THROTTLE;
-	if (shares_rate(all, mv, copy))
+	if (shares_rate(all, copy))
 		return MOVE_SHARED_RATE;
 	return is_unchanged && copy->has_old_log ? MOVE_OLD_COPY : MOVE_NO_GROWTH;
 }

@@ -49,13 +49,11 @@ static const struct move_advice by_blocker[MOVE_BLOCKERS] = {
 		"copy. " CHECK_RESTART },
 	[MOVE_DIR_COPY_FAILED] = { "copy has stopped on @",
 		"The copy on broker @ doesn't grow. The broker has probably given it up after an "
-		"error, "
-		"such as \"Offset mismatch for the future replica\" in its server.log.",
+		"error, such as \"Offset mismatch for the future replica\" in its server.log.",
 		"The broker doesn't retry a failed copy, even if you request the same move again.",
 		"Restart broker @, which continues its moves. " CHECK_RESTART
 		" Or move the replica to its current log dir, then to the target log dir. That can "
-		"turn "
-		"off its retention until the next restart." },
+		"turn off its retention until the next restart." },
 	[MOVE_SHARED_RATE] = { "rate is shared on @", NULL,
 		"All that a listed follower fetches counts against the throttle of broker @. The "
 		"copy gets only the rest, which can be nothing.",
@@ -69,19 +67,16 @@ static const struct move_advice by_blocker[MOVE_BLOCKERS] = {
 		" If that doesn't help, search the target's server.log for this partition." },
 	[MOVE_SMALL_SEGMENTS] = { "check segment.bytes",
 		"The copy doesn't grow. A batch may be larger than the topic's segment.bytes. If "
-		"so, raise "
-		"that to max.message.bytes, cancel the move, and start it again.",
+		"so, raise that to max.message.bytes, cancel the move, and start it again.",
 		"No replica can copy such a batch, and a restart alone doesn't help.",
 		"Search the target's server.log for RecordBatchTooLargeException. If it has none, "
-		"check "
-		"that the throttle is above the write rate." },
+		"check that the throttle is above the write rate." },
 	[MOVE_REMOTE_STORAGE] = { "check remote storage",
 		"The copy on broker @ hasn't begun. A copy of a tiered topic first reads remote "
 		"storage.",
 		"If remote storage has failed, the copy begins by itself after the repair.",
 		"Check remote storage and the topic __remote_log_metadata. Then search server.log "
-		"of "
-		"broker @ for this partition." },
+		"of broker @ for this partition." },
 	[MOVE_REFUSED] = { "@ refuses its replica",
 		"Broker @ has a log of the partition, but doesn't use it. The likely cause is "
 		"another topic id.",
