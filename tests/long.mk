@@ -87,6 +87,6 @@ bench: all tests/bench/goalbench tests/bench/mdserve tests/bench/zkread tests/be
 
 .PHONY: update-speed
 update-speed:
-	cd $(srcdir) && python3 -B tests/bench/publish.py $(abs_builddir)/bench.txt doc/speed.md README.md
+	cd $(srcdir) && python3 -B tests/bench/publish.py $(abs_builddir)/bench.txt doc/speed.md
 
 CLEANFILES += *-partial.txt bench.txt fuzz.txt kill*.txt sim.txt soak.txt truth*.txt

@@ -43,7 +43,6 @@ class Case:
     throttle: int = 2 * MB
     is_timed: bool = True  # False: one drain by kafops, not compared with Kafka's tool
     goal: float = RATIO_MAX
-    known_limit: float = 0  # up to this, a missed goal doesn't fail; see doc/speed.md
     brokers: int = 4
     factor: int = 2
     is_log_dir: bool = False  # True: the replicas move from d1 to d2 of the same broker
@@ -57,8 +56,7 @@ CASES = {
     "zookeeper": Case("2.8.2", MIXED),
     "large": Case("4.4.0", [Topics(4, 8, 12_500_000)], goal=1.0),
     "eight": Case("4.4.0", [Topics(7, 16, 12 * MB)], goal=0.8, brokers=8, factor=3),
-    "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)],
-                   known_limit=1.25),
+    "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)]),
     "log-dir": Case("4.4.0", [Topics(4, 16, 5 * MB)], goal=1.08, is_log_dir=True),
     "holds": Case("4.4.0", HALF_MB, throttle=4 * MB, is_timed=False),
     "holds-zookeeper": Case("2.8.2", HALF_MB, is_timed=False),
@@ -350,9 +348,7 @@ class Drain:
         ratio = ours / max(tool, 1)
         print(f"  kafops / the slower of Kafka's tool and the throttle: {ratio:.2f} "
               f"(limit {self.case.goal})")
-        if self.case.goal < ratio <= self.case.known_limit:
-            print("  known limit: this drain misses the goal")
-        self.require(ratio <= max(self.case.goal, self.case.known_limit), "the drain is too slow")
+        self.require(ratio <= self.case.goal, "the drain is too slow")
 
 
 class LogDirDrain(Drain):
