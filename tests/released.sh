@@ -38,9 +38,9 @@ ok '... and there is one' same "$(jq '.warnings | length' journal.json)" 1
 for commit in 78d5035 bbf8009b; do
 	cp "$released/$commit/journal" .local/state/kafops/journal
 	kafops journal --json >journal.json
-	values_2() { jq -nS --slurpfile old "$released/$commit/journal" --slurpfile now journal.json "$1"; }
+	all_values() { jq -nS --slurpfile old "$released/$commit/journal" --slurpfile now journal.json "$1"; }
 	ok "each record of commit $commit is read with all its values" \
-		same "$(values_2 '[$old, $now[0].items] | transpose[] | .[0] as $o | .[1] | with_entries(select(.key | in($o)))')" "$(values_2 '$old[]')"
+		same "$(all_values '[$old, $now[0].items] | transpose[] | .[0] as $o | .[1] | with_entries(select(.key | in($o)))')" "$(all_values '$old[]')"
 	ok '... and without a warning' same "$(jq '.warnings | length' journal.json)" 0
 done
 cp "$released/journal" .local/state/kafops/journal
