@@ -145,11 +145,13 @@ class HungController(Fault):
     lie = r"is down"
 
     def prepare(self):
+        """Consoles probe every 5 s. A late hold could fall between the probes of two compared consoles."""
         self.broker = self.cluster.znode("/controller")["brokerid"]
+        self.stack = contextlib.ExitStack()
+        self.hold = self.stack.enter_context(debugger.attached(self.broker, "controller-event-thread"))
 
     def inject(self):
-        self.hold = contextlib.ExitStack()
-        self.hold.enter_context(debugger.held(self.broker, "controller-event-thread"))
+        self.hold()
 
     def wrong_answers(self):
         other = 2 if self.broker == 1 else 1
@@ -157,7 +159,7 @@ class HungController(Fault):
         return [done.stdout] if done.returncode == 0 else []
 
     def repair(self):
-        self.hold.close()
+        self.stack.close()
 
 
 class WithoutZooKeeper(Killed):

@@ -11,7 +11,8 @@ OPTIONS = ("--broker-jvm", "-agentlib:jdwp=transport=dt_socket,server=y,suspend=
 
 
 @contextlib.contextmanager
-def held(broker, thread):
+def attached(broker, thread):
+    """Yields a function that holds the thread at once. Attaching can take seconds."""
     log = (HOME / f"broker-{broker}/out").read_text()
     port = re.findall(r"Listening for transport dt_socket at address: (\d+)", log)[-1]
     with subprocess.Popen(["jdb", "-attach", f"127.0.0.1:{port}"], text=True, stdin=subprocess.PIPE,
@@ -22,7 +23,13 @@ def held(broker, thread):
 
         try:
             number = re.search(rf"\)(\w+) +{re.escape(thread)} ", ask("threads"))[1]
-            ask(f"suspend {number}")
-            yield
+            yield lambda: ask(f"suspend {number}")
         finally:
             jdb.communicate("exit\n")  # which resumes the thread
+
+
+@contextlib.contextmanager
+def held(broker, thread):
+    with attached(broker, thread) as hold:
+        hold()
+        yield
