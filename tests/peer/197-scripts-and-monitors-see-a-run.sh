@@ -25,6 +25,8 @@ is 'a working run is no finding' "$(findings)" '0 []'
 is '... and moves lists only its move' "$(answer_of '[.items[].topic, .warnings[]]' moves)" '0 ["first"]'
 
 steer --control two --pause
+is 'during a pause, moves says why its copy is slow' \
+    "$(answer_of '[.items[].topic, (.warnings[] | test("is paused: 0 of 2 done"))]' moves)" '0 ["first",true]'
 arrive first
 poll has_done 1
 is 'between two partitions, moves lists the run' \
@@ -69,4 +71,9 @@ poll warns 'Resumed with'
 kill -HUP $!
 wait $!
 ok 'a driver that has lost its terminal is a warning' grep -q 'It lost its terminal' <(alone status)
+
+run_file=$(echo "$XDG_STATE_HOME"/kafops/runs/*/two-*.json)
+truncate --size 800 "$run_file"
+is 'a damaged run file is no finding' "$(findings)" '0 []'
+ok '... but status names it' warns 'kafops ignores run two-'
 done_testing

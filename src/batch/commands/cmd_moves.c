@@ -6,6 +6,7 @@
 #include "batch/wait.h"
 #include "batch/watch.h"
 #include "core/moves/moves.h"
+#include "core/run/alarm.h"
 #include "core/run/part.h"
 #include "core/throttles/held_replicas.h"
 #include "view/moves/move_text.h"
@@ -120,16 +121,28 @@ static json_t *idle_run_item(
 	return item;
 }
 
+/* A paused copy looks like a slow one. open_runs_report names the runs that have other troubles. */
+static void warn_if_paused(struct batch_job *job, const struct run_entry *entry)
+{
+	if (entry->run->mode == RUN_PAUSED && run_entry_has_driver(entry) &&
+		!run_needs_person(entry))
+		batch_warn(job, "%s", open_run_text(job, entry));
+}
+
 /* A run without a move gets one item, so that an empty list means that all is done. */
-static void list_idle_runs(struct batch_job *job)
+static void list_runs(struct batch_job *job)
 {
 	const struct run_list *runs = job->world.facts.runs;
 
 	for (size_t i = 0; i < runs->n; i++) {
 		const struct run_entry *entry = &runs->v[i];
 
-		if (!run_entry_is_open(entry) || lists_move_of(job, entry))
+		if (!run_entry_is_open(entry))
 			continue;
+		if (lists_move_of(job, entry)) {
+			warn_if_paused(job, entry);
+			continue;
+		}
 		const struct run_part *part = open_run_stand_in(job, entry);
 
 		if (part && !job->opt->watch) /* no event would end the item */
@@ -148,7 +161,7 @@ static void list_moves(struct batch_job *job)
 	for (size_t i = 0; (mv = moves_at(all, i)); i++)
 		if (batch_wants_text(job, mv->topic))
 			json_push(job->items, item_of(job, mv));
-	list_idle_runs(job);
+	list_runs(job);
 	open_runs_report(job);
 	warn_unknown(job);
 	const size_t *by_phase = moves_totals(all)->by_phase;
@@ -192,6 +205,14 @@ static void watch_look(struct watch *wa, const struct changes *ch)
 			return;
 }
 
+/* A sample can find a stalled copy, and the throttle list of any topic can be its cause. */
+static bool reads_config(struct batch_job *job, const struct topic *tp)
+{
+	if (job->opt->sample > 0)
+		return topic_count(&job->cl->totals, PT_MOVING) > 0;
+	return batch_moving_topic(job, tp);
+}
+
 static const struct watch_ops watch_moves = { .look = watch_look, .asks = ASK_DISKS };
 
 const struct batch_command cmd_moves = { .nothing = "no move is in progress",
@@ -201,7 +222,7 @@ const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_DISKS,
 	.asks_alone = ASK_ELIGIBLE,
 	.parts = WORLD_MOVES | WORLD_RUNS,
-	.reads_config = batch_moving_topic,
+	.reads_config = reads_config,
 	.run = list_moves,
 	.watch = &watch_moves };
 

@@ -280,6 +280,8 @@ static void run(struct batch_job *job)
 		warn_of_high_counts(job);
 		warn_of_unknown_sizes(job);
 	}
+	if (job->world.facts.runs)
+		batch_warn_ignored_runs(job);
 	*status = (struct status_job){ job, answer_of(job) };
 	json_push(job->items, status_item(answer));
 	job->plugin_status = (int)answer->level;

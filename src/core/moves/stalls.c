@@ -28,17 +28,18 @@ static bool shares_rate(struct moves *all, const struct copy *copy)
 static enum move_blocker cause_by_sizes_and_throttles(
 	struct moves *all, const struct move *mv, const struct copy *copy)
 {
-	bool is_unchanged = !copy->has_grown && copy->size > 0;
+	bool may_be_old =
+		!copy->has_grown && copy->size > 0 && !behaviour_of(all->cl)->sets_old_copies_aside;
 
 	if (move_is_between_dirs(mv))
 		return MOVE_DIR_COPY_FAILED;
 	if (copy_left(copy) == 0)
-		return is_unchanged ? MOVE_OLD_COPY : MOVE_NOT_IN_ISR;
+		return may_be_old ? MOVE_OLD_COPY : MOVE_NOT_IN_ISR;
 	if (copy->has_leader_throttle)
 		return MOVE_LEADER_THROTTLE;
 	if (shares_rate(all, copy))
 		return MOVE_SHARED_RATE;
-	return is_unchanged && copy->has_old_log ? MOVE_OLD_COPY : MOVE_NO_GROWTH;
+	return may_be_old && copy->has_old_log ? MOVE_OLD_COPY : MOVE_NO_GROWTH;
 }
 
 static bool batch_may_exceed_segment(const struct topic *tp, const struct broker *br)
