@@ -36,8 +36,10 @@ console
 keys 7 Right Right Right Down Down Space Enter && wait_text '[Plan]' && keys c
 finishes_within 'taking the leaders off broker 2' 11
 ok '... so that broker 1 leads' poll prints '1 1 1 1 1 1' .leader describe --topic orders
+# The console's broker can be a moment behind the run. The page then opens without a change to
+# confirm, and reaching that field takes one more key.
 keys u
-finishes_within '... and giving them back' 14
+finishes_within '... and giving them back' 15
 ok '... so that broker 2 leads again' poll prints '2 2 2 2 2 2' .leader describe --topic orders
 
 console
