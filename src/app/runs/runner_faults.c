@@ -148,6 +148,11 @@ const struct process_fault *fault_of_driver(const struct runner *rn, const struc
 	return NULL;
 }
 
+bool fault_has_lost_broker(const struct runner *rn)
+{
+	return rn->unreachable_since.ms && age_of(rn, rn->unreachable_since) >= GRACE_MS;
+}
+
 bool fault_has_broken_route(const struct runner *rn)
 {
 	return rn->unreachable_since.ms && age_of(rn, rn->unreachable_since) >= BROKER_SESSION_MS;

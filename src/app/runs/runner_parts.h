@@ -270,6 +270,8 @@ void fault_take_outcome(
 const struct process_fault *fault_of_driver(const struct runner *rn, const struct run_slot *slot);
 /* Unlike cluster_broker_is_silent, this also holds if no broker at all is reachable. */
 bool fault_has_unreachable_broker(const struct runner *rn);
+/* That has lasted longer than the connection to a restarted broker takes. */
+bool fault_has_lost_broker(const struct runner *rn);
 /* Kafka would have dropped a hung broker by now, so the way to the broker is broken. */
 bool fault_has_broken_route(const struct runner *rn);
 bool fault_is_alarming(const struct runner *rn, const struct process_fault *fault);

@@ -59,7 +59,7 @@ void status_post(const struct runner *rn, struct run_slot *slot)
 	SCOPED_STRBUF(text);
 
 	status.lacks_access =
-		status.lacks_throttle && (slot->is_forbidden || fault_has_unreachable_broker(rn));
+		status.lacks_throttle && (slot->is_forbidden || fault_has_lost_broker(rn));
 	if (status.blocker && slot->run->mode == RUN_ACTIVE && fault_has_broken_route(rn))
 		status.has_failed = true;
 	if (fault) {
