@@ -193,11 +193,32 @@ verb_sync()
     done
 }
 
+has_passed_offset() { [ "$(high_watermark || echo -1)" -gt "$1" ]; }
+
+# rival_of LEADER TARGET: prints the third of three awake controllers, if the leader writes while idle.
+rival_of()
+{
+    [ -n "$2" ] && [ "$(awake_controllers | wc -l)" = 3 ] || return 0
+    ! grep -qx metadata.max.idle.interval.ms=0 "$dir"/*/server.properties || return 0
+    awake_controllers | grep -vx -e "$1" -e "$2"
+}
+
+# hold_back RIVAL: pauses that controller until its log is too short to win an election.
+# Its open fetch can still get one record.
+hold_back()
+{
+    local offset
+    on_exit "(verb_resume_controller $1)"
+    verb_pause_controller "$1"
+    offset=$(poll "$start_deadline" high_watermark) || die "there's no active controller"
+    poll "$start_deadline" has_passed_offset $((offset + 1)) || die "the active controller writes no records"
+}
+
 # kraft_move_controller [ID]: pauses the active controller until the others have elected a new one.
-# Any of them can win, so this repeats until the requested controller does.
+# If there is no single rival to hold back, this repeats until the requested controller wins.
 kraft_move_controller()
 {
-    local target=${1:-} first now round
+    local target=${1:-} first now round rival
     first=$(active_controller) || die "there's no active controller"
     if [ -n "$target" ]; then
         need_controller "$target"
@@ -208,7 +229,10 @@ kraft_move_controller()
         case $now in "$target") return 0 ;; "$first") ;; *) [ -n "$target" ] || return 0 ;; esac
         has_majority 1 || die "can't move the controller: the other controllers are no majority"
         on_exit "(verb_resume_controller $now)"
+        rival=$(rival_of "$now" "$target")
+        [ -z "$rival" ] || hold_back "$rival"
         verb_pause_controller "$now"
+        [ -z "$rival" ] || verb_resume_controller "$rival"
         poll "$start_deadline" active_controller >/dev/null || die "no controller was elected within $start_deadline s"
         verb_resume_controller "$now"
         # The resumed controller may start another election.
