@@ -196,7 +196,8 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 		model_grace_state(te->md, tp, pt);
 		if (may_move)
 			model_grace_assignment(te->md, tp, pt);
-		if (may_move && health_misses_any(pt))
+		/* No topic of the first Metadata is known to be new. */
+		if (may_move && health_misses_any(pt) && te->md->cl.topics_fact.know == KNOW_PRESENT)
 			te->md->cl.short_topic_at = te->ev->seen;
 	}
 	changed |= take_word(te, pt, mp, differs);
