@@ -189,14 +189,13 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 		return false;
 	model_tally(te->md, tp, pt, -1);
 	if (fills) {
-		/* A new topic can appear with a move that isn't listed yet. */
+		/* A new topic can appear with a move that isn't listed yet. The first Metadata shows none as new. */
 		bool may_move = pt->state.know == KNOW_UNKNOWN && model_polls_moves(te->md);
 
 		changed = fill_state(te, tp, pt, mp);
 		model_grace_state(te->md, tp, pt);
 		if (may_move)
 			model_grace_assignment(te->md, tp, pt);
-		/* No topic of the first Metadata is known to be new. */
 		if (may_move && health_misses_any(pt) && te->md->cl.topics_fact.know == KNOW_PRESENT)
 			te->md->cl.short_topic_at = te->ev->seen;
 	}
