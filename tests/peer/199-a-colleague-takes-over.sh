@@ -21,16 +21,12 @@ open_run() { wait_text '7 plan!' && keys 7; }
 
 brokers_with '{kraft: true, ends_moves: false, rights: ["describe"], brokers: {"1": {}, "2": {}, "3": {}},
     topics: {orders: {partitions: {"0": {size: 50000000000}, "1": {size: 50000000000}}}}}'
-mkdir socks
-for port in $(<ports); do echo "127.0.0.1:$port $port"; done >socks/table
-LD_PRELOAD='' "$top_srcdir/tests/peer/socks_proxy.py" socks &
-tunnel=$!
-at_exit "kill $tunnel 2>/dev/null; run_processes | xargs -r kill -KILL"
-poll test -s socks/port
+tunnel_up
+at_exit 'run_processes | xargs -r kill -KILL'
 
 jq -n '{goal: "drain", partitions: [range(2) | {topic: "orders", partition: ., replicas: [2]}]}' >plan.json
 must as ann reassign --operate --execute --reassignment-json-file plan.json --expect-partitions 2 \
-    --throttle 1MB --parallel 1 --detach --proxy "socks5://127.0.0.1:$(<socks/port)"
+    --throttle 1MB --parallel 1 --detach --proxy "$tunnel"
 poll has_requests 'change order orders=' 1
 first=$(run_processes)
 is 'an order to a working driver returns when it is in force' "$(steer bob --control drain --throttle 2MB) $(rate)" '0 1999997'
@@ -48,7 +44,7 @@ is 'an order that a colleague has replaced is not called in force' "$? $(grep -c
 wait $!
 
 # ---- the driver's tunnel closes ----
-kill "$tunnel"
+kill "$tunnel_pid"
 is 'a pause that is only saved has exit status 4' "$(steer bob --control drain --pause --timeout 1s) $(rate)" '4 1999997'
 is '... and the run is not called paused' "$(state_of_run)" pausing
 console_start XDG_STATE_HOME="$scratch/bob" --bootstrap-server "$address" "${team[@]}"

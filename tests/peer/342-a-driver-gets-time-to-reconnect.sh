@@ -11,14 +11,11 @@ transcript_has() { grep -q "$1" <(alone reassign --report drain 2>&1); }
 
 brokers_with '{kraft: true, ends_moves: false, rights: ["describe", "alter", "alter-configs"],
     brokers: {"1": {}, "2": {}, "3": {}}, topics: {orders: {partitions: {"0": {size: 50000000000}}}}}'
-mkdir socks
-for port in $(<ports); do echo "127.0.0.1:$port $port"; done >socks/table
-LD_PRELOAD='' "$top_srcdir/tests/peer/socks_proxy.py" socks &
-at_exit "kill $!; run_processes | xargs -r kill -KILL"
-poll test -s socks/port
+tunnel_up
+at_exit 'run_processes | xargs -r kill -KILL'
 jq -n '{goal: "drain", partitions: [{topic: "orders", partition: 0, replicas: [2]}]}' >plan.json
 must alone reassign --operate --execute --reassignment-json-file plan.json --expect-partitions 1 \
-    --throttle 1MB --detach --proxy "socks5://127.0.0.1:$(<socks/port)"
+    --throttle 1MB --detach --proxy "$tunnel"
 poll has_requests 'change order orders=' 1
 
 sed -i 2d socks/table

@@ -45,6 +45,20 @@ brokers_with() { state && brokers_start cluster.py "$1" && at_exit "kill $broker
 # brokers_up TOPICS: starts the healthy preset.
 brokers_up() { state && brokers_start cluster.py '' "$1" && at_exit "kill $brokers_pid"; }
 
+# tunnel_up: starts a proxy to all brokers, with its files in socks/. Sets $tunnel, its URL, and $tunnel_pid.
+tunnel_up()
+{
+    local socks=$scratch/socks port
+    mkdir "$socks"
+    for port in $(<"$scratch/ports"); do echo "127.0.0.1:$port $port"; done >"$socks/table"
+    LD_PRELOAD='' "$top_srcdir/tests/peer/socks_proxy.py" "$socks" &
+    tunnel_pid=$!
+    at_exit "kill $tunnel_pid 2>/dev/null"
+    poll test -s "$socks/port"
+    # shellcheck disable=SC2034  # for the tests
+    tunnel=socks5://127.0.0.1:$(<"$socks/port")
+}
+
 alone() { isolated "$KAFOPS" "$@" --bootstrap-server "$address" </dev/null; }
 
 # answer_of FILTER ARG...: prints the exit status, and jq's FILTER of the JSON answer.

@@ -178,6 +178,8 @@ verb_pause_controller() { need_controller "${1:-}"; hold "$(node_of "$1")"; }
 verb_resume_controller() { need_controller "${1:-}"; signal "$(node_of "$1")" CONT; }
 verb_start_controller() { need_controller "${1:-}"; node_start "$@"; }
 
+writes_while_idle() { ! grep -qx metadata.max.idle.interval.ms=0 "$dir"/*/server.properties; }
+
 # A broker reports an offset before it has created the folders and applied the configs. So this
 # waits for the record after the committed ones: an idle controller writes one every 500 ms.
 verb_sync()
@@ -185,7 +187,7 @@ verb_sync()
     local n offset
     has_majority || die "can't sync: most controllers are stopped or paused"
     offset=$(poll "$start_deadline" high_watermark) || die "no controller is active after $start_deadline s"
-    ! grep -qx metadata.max.idle.interval.ms=0 "$dir"/*/server.properties || offset=$((offset - 1))
+    writes_while_idle || offset=$((offset - 1))
     for n in $(numbers_of broker); do
         is_awake "broker-$n" || continue
         poll "$start_deadline" has_applied "$n" "$offset" ||
@@ -199,7 +201,7 @@ has_passed_offset() { [ "$(high_watermark || echo -1)" -gt "$1" ]; }
 rival_of()
 {
     [ -n "$2" ] && [ "$(awake_controllers | wc -l)" = 3 ] || return 0
-    ! grep -qx metadata.max.idle.interval.ms=0 "$dir"/*/server.properties || return 0
+    writes_while_idle || return 0
     awake_controllers | grep -vx -e "$1" -e "$2"
 }
 
