@@ -163,11 +163,11 @@ static void take_quorum(struct model *md, struct event *ev)
 	struct quorum *quorum = &cl->kraft.quorum;
 
 	md->bits |= quorum->epoch != ev->u.quorum.epoch ? CHG_CLUSTER : CHG_LINKS;
-	if (cl->controller_fact.know == KNOW_PRESENT) {
+	if (cl->kraft.quorum_seen.ms)
 		model_note_controller(md, ev->u.quorum.leader, 0);
+	if (cl->controller_fact.know == KNOW_PRESENT)
 		model_note_number(md, (struct transition){ .kind = TRANSITION_CONTROLLER_EPOCH },
 			quorum->epoch, ev->u.quorum.epoch);
-	}
 	compare_offsets(&cl->kraft, ev);
 	quorum_fini(quorum);
 	*quorum = ev->u.quorum;

@@ -57,9 +57,10 @@ void model_note_controller(struct model *md, int32_t broker, int64_t czxid)
 {
 	const struct cluster *cl = &md->cl;
 	struct transition tr = { TRANSITION_CONTROLLER, .after.number = broker };
+	/* On KRaft, a query can fail during an election. The last leader counts until the next. */
+	bool has_previous = cl->controller_fact.know == KNOW_PRESENT || cl->mode == MODE_KRAFT;
 
-	tr.before.number =
-		cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
+	tr.before.number = has_previous ? cl->controller.broker : BROKER_NONE;
 	if (tr.before.number != broker || (broker >= 0 && czxid != cl->zk.controller_term.czxid)) {
 		model_note(md, tr);
 		model_set_stuck_list(md, false);

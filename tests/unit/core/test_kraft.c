@@ -195,6 +195,39 @@ static void a_higher_offset_of_another_broker_ends_no_standstill(void **unused)
 	assert_int_equal(apply(second), STANDSTILL_NONE);
 }
 
+static void quorum_led_by(struct fixture *fx, int32_t leader)
+{
+	struct event *ev = event_at(EV_QUORUM, NULL, fx->at);
+
+	ev->u.quorum = (struct quorum){ .leader = leader, .epoch = leader };
+	model_apply(fx->md, ev);
+}
+
+static void a_failed_query_during_an_election_hides_no_new_controller(void **unused)
+{
+	struct fixture *fx = fixture_new();
+	const struct transitions *all = &fixture_cluster(fx)->transitions;
+
+	model_set_mode(fx->md, MODE_KRAFT);
+	fixture_said(fx, "lives 1 2\nmetadata 1 all controller=1\nasked");
+	quorum_led_by(fx, 2);
+	uint64_t position = all->end;
+
+	model_apply(fx->md, event_at(EV_QUORUM, "no answer", fx->at));
+	quorum_led_by(fx, 2);
+	assert_null(transitions_next(all, &position));
+
+	model_apply(fx->md, event_at(EV_QUORUM, "the controllers have no leader", fx->at));
+	quorum_led_by(fx, 3);
+	const struct transition *change = transitions_next(all, &position);
+
+	assert_non_null(change);
+	assert_int_equal(change->kind, TRANSITION_CONTROLLER);
+	assert_int_equal(change->before.number, 2);
+	assert_int_equal(change->after.number, 3);
+	fixture_free(&fx);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, start, stop)
 
 UNIT_MAIN()
@@ -212,6 +245,7 @@ UNIT_MAIN()
 		TEST(one_broker_that_stands_still_does_not_blame_the_controllers),
 		TEST(a_higher_offset_of_another_broker_ends_no_standstill),
 		TEST(a_first_connection_in_progress_leaves_the_view_live),
+		TEST(a_failed_query_during_an_election_hides_no_new_controller),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
