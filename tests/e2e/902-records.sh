@@ -71,7 +71,8 @@ is "a group's next record is the first real one" "$(record .offset orders --grou
 ok 'without a commit, both outcomes are named' says 'latest.*skips up to 4 records.*earliest' odd --group billing
 
 # The console learns the commit interval from the commits before its start. Without them, it waits 3 minutes.
-has_commits() { [ "$(kcat -C -b "$KAFOPS_BOOTSTRAP" -t __consumer_offsets -e -q -f '%o\n' | wc -l)" -ge 10 ]; }
+# kcat needs the count, because it never reaches the end of a partition that keeps growing.
+has_commits() { [ "$(kcat -C -b "$KAFOPS_BOOTSTRAP" -t __consumer_offsets -c 10 -e -q -f '%o\n' | wc -l)" -ge 10 ]; }
 poll has_commits
 console_start "${connect[@]}" --operate --view groups --record "$scratch/trace" --log-file "$scratch/log" -v
 WAIT=100 ok 'billing is stuck' wait_text -E 'billing +stuck'
