@@ -87,6 +87,7 @@ a_revert_without_a_driver()
     ok '... which ends the outage' try_record late
 }
 
+# Without its list, the copy can end before kafops reads the config again. So the target pauses meanwhile.
 a_reverted_throttle_list()
 {
     local run
@@ -96,10 +97,12 @@ a_reverted_throttle_list()
     run_plan listed --throttle 2MB &
     run=$!
     poll prints 1,3 replicas_of listed
+    must sandbox pause-broker 3
     must sandbox manage 600 listed 1 1
+    ok 'a run sets a removed throttle list again' poll grep -q 'kafops sets it again' listed.log
+    must sandbox resume-broker 3
     wait $run
-    is 'a move survives the removal of its throttle list' "$? $(replicas_of listed) $(records listed)" '0 3 60000'
-    ok '... and sets the list again' grep -q 'kafops sets it again' listed.log
+    is '... and ends its move' "$? $(replicas_of listed) $(records listed)" '0 3 60000'
     is '... and leaves no throttle' "$(items .setting throttles)" ''
     must sandbox manage stop
 }
