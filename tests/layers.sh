@@ -200,7 +200,7 @@ words_only_in "only app begins a check, or sends a change" '\bgate_(begin|confir
 # These files read what a library, a broker, the system or the user wrote.
 may_search='^src/base/(json|str)\.c$|^src/wire/code\.c$|^src/io/zookeeper/zk_log\.c$'
 may_search+='|^src/io/kafka/kconn_check\.c$|/rdk(_route)?\.c$|^src/io/net/(sasl_kerberos|stores(_pem)?)\.c$'
-may_search+='|^src/io/token/(http|token)\.c$|^src/io/files/(config|lease)\.c$'
+may_search+='|^src/io/token/(http|token)\.c$|^src/io/files/config\.c$'
 may_search+='|^src/core/settings/(client_config(_oauth)?|config_keys)\.c$|^src/core/model/model_losses\.c$'
 may_search+='|^src/core/reset/(csv|target)\.c$'
 may_search+='|^src/view/plans/plan_input\.c$|^ui/dispatch\.c$'

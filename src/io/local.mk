@@ -30,6 +30,7 @@ libio_a_SOURCES = \
 	include/io/polls/poll.h \
 	include/io/polls/read.h \
 	include/io/polls/schedule.h \
+	include/io/process.h \
 	include/io/rdk/rdk.h \
 	include/io/slurp.h \
 	include/io/token/child.h \
@@ -129,6 +130,7 @@ libio_a_SOURCES = \
 	src/io/polls/schedule_parts.h \
 	src/io/polls/schedule_source.c \
 	src/io/polls/schedule_target.c \
+	src/io/process.c \
 	src/io/rdk/rdk.c \
 	src/io/rdk/rdk_config.c \
 	src/io/rdk/rdk_parts.h \

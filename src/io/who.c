@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "io/who.h"
 
-#include <errno.h>
 #include <pwd.h>
-#include <signal.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/mem.h"
 #include "core/change/record.h"
 #include "io/linkage.h"
+#include "io/process.h"
 
 enum { NAME_MAX_BYTES = 256 };
 
@@ -69,7 +68,7 @@ bool who_is_alive(const struct record_who *who)
 	if (who->pid <= 0 || who->pid > INT32_MAX || who->pid == (int64_t)getpid() || who->host == NULL || gethostname(name, sizeof(name)) != 0)
 		return false;
 	name[sizeof(name) - 1] = '\0';
-	return strcmp(name, who->host) == 0 && (kill((pid_t)who->pid, 0) == 0 || errno == EPERM);
+	return strcmp(name, who->host) == 0 && process_is_alive((long)who->pid);
 }
 
 void who_is(struct record_who *out)

@@ -4,7 +4,12 @@
 . "$(dirname "$0")/lib.sh"
 
 is_next() { wait_text -E "^> +next +$1"; }
-confirm() { { screen_has -E '[Tt]ype the number' || keys Enter; } && answer "$1"; }
+confirm()
+{
+    wait_text -E '[Tt]ype the number|Press Enter to continue' || return
+    screen_has -E '[Tt]ype the number' || keys Enter
+    answer "$1"
+}
 open_page()
 {
     console_start --bootstrap-server "$address" --view overview --operate --throttle none

@@ -21,6 +21,7 @@
 #include "base/mem.h"
 #include "io/clock.h"
 #include "io/files/teamfile.h"
+#include "io/process.h"
 
 enum { LINE_BYTES = 128, HOST_BYTES = 65, GUARD_WAIT_MS = 200, LATE_MS = 2 * LEASE_RENEW_MS };
 enum { LEASE_VERSION = 2, TAKEOVER_BYTE = 1 };
@@ -124,18 +125,9 @@ const char *lease_name_of(long pid, char out[LEASE_HOLDER_MAX])
 
 static bool is_suspended(struct lease_claim claim)
 {
-	char path[32], line[LINE_BYTES] = "", host[HOST_BYTES];
-	const char *end_of_name = NULL;
+	char host[HOST_BYTES];
 
-	str_printf(path, sizeof(path), "/proc/%ld/stat", claim.pid);
-	int fd = str_same(claim.host, this_host(host)) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
-
-	if (fd < 0)
-		return false;
-	if (read(fd, line, sizeof(line) - 1) > 0)
-		end_of_name = strrchr(line, ')');
-	close(fd);
-	return end_of_name && str_starts(end_of_name, ") T");
+	return str_same(claim.host, this_host(host)) && process_is_suspended(claim.pid);
 }
 
 static bool is_replaced(int fd)

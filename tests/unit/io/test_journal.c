@@ -511,6 +511,27 @@ static void who_it_is_comes_from_the_system(void **state)
 	record_who_fini(&who);
 }
 
+static void a_killed_writer_is_dead_before_its_parent_notices(void **state)
+{
+	struct record_who who;
+	siginfo_t end;
+	pid_t writer = fork();
+
+	assert_true(writer >= 0);
+	while (writer == 0)
+		pause();
+	who_is(&who);
+	who.pid = writer;
+	bool was_alive = who_is_alive(&who);
+
+	assert_int_equal(kill(writer, SIGKILL), 0);
+	assert_true(was_alive);
+	assert_int_equal(waitid(P_PID, (id_t)writer, &end, WEXITED | WNOWAIT), 0);
+	assert_false(who_is_alive(&who));
+	assert_int_equal(waitpid(writer, NULL, 0), writer);
+	record_who_fini(&who);
+}
+
 static void a_last_line_over_the_limit_is_not_taken_for_an_interrupted_write(void **state)
 {
 	struct place *pl = *state;
@@ -527,6 +548,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_place_is_by_the_environment),
 		cmocka_unit_test(who_it_is_comes_from_the_system),
+		cmocka_unit_test(a_killed_writer_is_dead_before_its_parent_notices),
 		cmocka_unit_test_setup_teardown(records_come_back_in_order_from_a_file_of_ours_alone, begin, end),
 		cmocka_unit_test_setup_teardown(no_file_has_no_records, begin, end),
 		cmocka_unit_test_setup_teardown(what_came_since_is_read_alone, begin, end),
