@@ -51,4 +51,15 @@ poll has_requests reassignments 1
 printf 'create-r\t/brokers/topics/new\t{"version":1,"partitions":{"0":[1,2]}}\n' | sandbox zk-batch
 wait $!
 ok 'a new topic without a leader is no work of the controller' grep -q no-controller "$scratch/hung"
+
+no_faults
+inject '{request: "reassignments", delay: 86400, times: 1}'
+console_start --zookeeper "$KAFOPS_ZK" --bootstrap-server "$address" --view overview
+wait_text 'no working controller'
+forget_requests
+printf 'delete\t/controller\ncreate-e\t/controller\t{"version":1,"brokerid":1}\n' >"$scratch/election"
+sandbox zk-hold successor "$scratch/election" >/dev/null
+ok 'a controller that has lost a probe gets another one when it is elected again' \
+    poll has_requests reassignments 1
+ok '... which ends the alarm' wait_gone 'no working controller'
 done_testing

@@ -34,6 +34,7 @@ struct needs {
 	mono_ms question;            /* when a verdict was requested; it needs the peers too */
 	bool has_controller;         /* ZooKeeper names it, and knows it earlier than Metadata */
 	int32_t controller;          /* gets Metadata requests and changes */
+	int64_t controller_term;     /* changes with each election that ZooKeeper shows */
 	int64_t controller_progress; /* changes while ZooKeeper shows the controller's work */
 	char *cluster_id;            /* ZooKeeper's, for the check of the address map; or NULL */
 	bool has_brokers;            /* ZooKeeper's list was read */

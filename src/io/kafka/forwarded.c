@@ -20,6 +20,7 @@ struct forwarded {
 
 	/* In ZooKeeper mode. */
 	mono_ms waits_since; /* the oldest call that has no result */
+	int64_t term;        /* of the controller; 0: unknown */
 	uint64_t progress;   /* changes while the controller works */
 	mono_ms progressed;  /* when kafops saw that */
 	mono_ms watched;     /* `progress` shows all that happened before this time */
@@ -329,6 +330,18 @@ static mono_ms hangs_at(const struct forwarded *fw)
 	return (mono_ms){ mono_latest(fw->waits_since, fw->progressed).ms + limit };
 }
 
+/* Rule H10. If another broker is elected, forwarded_send leaves the probe. */
+static void leave_old_term(struct forwarded *fw)
+{
+	const struct needs *needs = &fw->kc->needs;
+
+	if (!needs->has_controller || needs->controller_term == fw->term)
+		return;
+	if (fw->term != 0 && fw->sent.n > 0 && needs->controller == fw->broker)
+		disconnect(fw);
+	fw->term = needs->controller_term;
+}
+
 static void judge_controller(struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;
@@ -369,6 +382,7 @@ void forwarded_turn(struct forwarded *fw)
 	struct err err = { 0 };
 
 	leave_lagging_broker(fw);
+	leave_old_term(fw);
 	if (!fw->conn && fw->due.n > 0)
 		connect_broker(fw, choose_link(fw));
 	if (!fw->conn)

@@ -75,6 +75,7 @@ bool needs_equal(const struct needs *a, const struct needs *b)
 		a->quiet_from.ms == b->quiet_from.ms && a->sizes_from.ms == b->sizes_from.ms &&
 		a->metadata_from.ms == b->metadata_from.ms && a->question.ms == b->question.ms &&
 		a->has_controller == b->has_controller && a->controller == b->controller &&
+		a->controller_term == b->controller_term &&
 		a->controller_progress == b->controller_progress &&
 		a->has_brokers == b->has_brokers && str_same(a->cluster_id, b->cluster_id) &&
 		address_list_equal(&a->brokers, &b->brokers) &&

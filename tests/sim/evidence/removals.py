@@ -84,6 +84,7 @@ REMOVALS = {
     "H7": (SCHEDULE, "is_first ? 0 : CACHE_SPREAD_MS", "0"),
     "H8": without(GRACE, "cl->election_until.ms = md->seen.ms + MODEL_GRACE_MS"),
     "H9": never(GRACE, "has_overslept(now.ms - cl->election_until.ms)"),
+    "H10": never(FORWARDED, "needs->controller == fw->broker"),
     "L1": always(ASKS, "!at.ms || now.ms < at.ms"),
     "L2": without(ASKS, "has_overslept(mono_since(now, at)) || "),
     "L3": (ASKS, "if (!as || expected(ln, as) < 0)",
