@@ -384,13 +384,16 @@ static void an_answer_from_before_a_silence_is_not_taken_for_a_newer_one(void **
 	ca.times.slow = 0;
 	ca.times.silent = 500;
 	ca.times.pace[POLL_METADATA].every = ca.times.pace[POLL_TOPICS].every = 1000000;
-	ca.times.pace[POLL_DISKS].every = 1;
-	ca.times.pace[POLL_DISKS].bytes_per_s = 0;
+	ca.times.pace[POLL_DISKS].every = 1000000;
 	start_registered(&ca);
 	hear_present(&ca, EV_METADATA, 3);
+	hear_present(&ca, EV_DISKS, 3);
+	ca.needs.sizes_from = (mono_ms){ clock_mono().ms + 1 };
+	kclient_need(ca.kc, &ca.needs);
 	peer_go_on(&ca.peers[1]);
 	hear_link(&ca, 4, LINK_UP);
 	peer_wait_pause(&ca.peers[0]);
+	ca.needs.sizes_from = (mono_ms){ 0 }; /* a third request could overtake Metadata */
 	need_new_metadata(&ca);
 	peer_go_on(&ca.peers[0]);
 	hear_any_silence(&ca);
