@@ -233,7 +233,7 @@ void live_pass_needs(struct session *ss)
 	needs->has_controller = behaviour_of(cl)->has_znodes &&
 		fact_is_confirmed(cl, &cl->controller_fact) && cl->controller.broker != BROKER_NONE;
 	needs->controller = cl->controller.broker;
-	needs->controller_term = cl->zk.controller_term.czxid;
+	needs->controller_term = cl->zk.controller_since.ms;
 	needs->controller_progress = cl->controller_wrote.ms / 1000; /* one wake-up a second */
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
