@@ -22,7 +22,8 @@ reset_to()
 
 start_cluster()
 {
-    production_up "$version" 4 --tiered
+    # Before Kafka 4.0, two searches that hang would block both of the sandbox's request threads.
+    production_up "$version" 4 --tiered --set '*:num.io.threads=8'
     printf '%s remote.storage.enable=true local.retention.ms=1000 segment.bytes=1048576\n' \
         'solo 1 @2' 'ranked 1 @2,3,4' 'moved 1 @1' | must sandbox make
     must sandbox make mixed 1 @1 remote.storage.enable=true local.retention.bytes=6000000 segment.bytes=1048576
