@@ -13,6 +13,7 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/configs/configs.h"
+#include "core/harm/harm.h"
 #include "core/settings/secrets.h"
 #include "core/pattern/pattern.h"
 #include "core/rates/rates.h"
@@ -217,7 +218,7 @@ bool options_add_dir_size(struct options *opt, const char *value, struct err *er
 
 static bool set_accept(struct options *opt, const char *value, struct err *err)
 {
-	struct pattern *pattern = pattern_new(value, err);
+	struct pattern *pattern = consent_pattern_new(value, err);
 
 	opt->plan.accept = pattern ? value : NULL;
 	pattern_free(&pattern);

@@ -69,6 +69,7 @@ libcore_a_SOURCES = \
 	include/core/groups/readers.h \
 	include/core/groups/state_owner.h \
 	include/core/groups/update.h \
+	include/core/harm/harm.h \
 	include/core/health/causes.h \
 	include/core/health/report.h \
 	include/core/health/thresholds.h \
@@ -291,6 +292,7 @@ libcore_a_SOURCES = \
 	src/core/groups/past.c \
 	src/core/groups/readers.c \
 	src/core/groups/state_owner.c \
+	src/core/harm/harm.c \
 	src/core/health/causes.c \
 	src/core/health/report.c \
 	src/core/health/thresholds.c \

@@ -43,6 +43,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_forecast.c \
 	tests/unit/core/test_goals.c \
 	tests/unit/core/test_goals_even.c \
+	tests/unit/core/test_harm.c \
 	tests/unit/core/test_history.c \
 	tests/unit/core/test_idle.c \
 	tests/unit/core/test_ids.c \
