@@ -66,4 +66,10 @@ ok 'a console that was killed has not ended with status 0' \
     fails_with 'exit status 137' "$console" 'kill -KILL "$(console_pid)"' 'ok one ended_with 0' done_testing
 ok 'a crash fails the test, even if no check notices it' fails_with 'a console crashed' "$console" \
     'kill -SEGV "$(console_pid)"' 'ok one poll console_has_ended' done_testing
+ok '... also if the script has read the status' fails_with 'a console crashed' "$console" \
+    'kill -SEGV "$(console_pid)"' console_status 'ok one true' done_testing
+ok '... unless the script expects that status' passes "$console" \
+    'kill -SEGV "$(console_pid)"' 'ok one ended_with 139' done_testing
+ok 'a wrong exit status fails the test, also outside of a check' \
+    fails_with 'exit status 0 instead of 130' "$console" 'keys q' 'ended_with 130' 'ok one true' done_testing
 done_testing

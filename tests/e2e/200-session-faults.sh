@@ -98,15 +98,15 @@ free=127.0.0.1:1
 console_start --zookeeper "$free/kafka"
 ok 'an unreachable server is named, with why' wait_text -E 'last error +refused'
 keys q
-console_status >/dev/null
+ended_with 0
 console_start --zookeeper "no-such-host.invalid:2181,$servers/kafka"
 ok 'a name that does not resolve does not keep it from the other server' wait_text -E 'live .*ms'
 keys q
-console_status >/dev/null
+ended_with 0
 console_start --zookeeper "no-such-host.invalid:2181"
 ok 'a name that does not resolve is named' wait_text -E 'no-such-host\.invalid.*(resolve|known)'
 keys q
-console_status >/dev/null
+ended_with 0
 
 # ZS-05: a chroot that was never there.
 console_start --zookeeper "$servers/nosuch/deep"
@@ -114,7 +114,7 @@ ok 'ZS-05: a wrong chroot is named, and where Kafka is' wait_text -E 'No Kafka c
 ok 'ZS-05: and what one looks like' wait_text 'zk1:2181,zk2:2181/kafka'
 ok 'ZS-05: nothing is made' wait_znode /nosuch absent
 keys q
-console_status >/dev/null
+ended_with 0
 is 'batch says so as well, with status 5' "$("$KAFOPS" topics --from zookeeper --zookeeper "$servers/nosuch" --timeout 10s >/dev/null 2>"$scratch/err"; echo $?)" 5
 ok 'and says where Kafka is' grep -q 'no Kafka cluster at /nosuch. There is one at /kafka.' "$scratch/err"
 is 'an unreachable ensemble is status 5 after the time-out' "$("$KAFOPS" topics --from zookeeper --zookeeper "$free" --timeout 1s >/dev/null 2>"$scratch/err"; echo $?)" 5

@@ -81,7 +81,7 @@ shell_start()
 terminals_stop()
 {
     for pane in "${terminal_panes[@]}"; do
-        if [ ! -e "$pane/status-was-read" ] && grep -qsxE '13[24569]' "$pane/status"; then
+        if [ ! -e "$pane/status-was-expected" ] && grep -qsxE '13[24569]' "$pane/status"; then
             script_fails "a console crashed: $(cat "$pane/stderr")"
         fi
         tmx kill-server 2>/dev/null
@@ -133,13 +133,19 @@ console_pid() { cat "$pane/pid"; }
 console_has_ended() { [ -s "$pane/status" ]; }
 
 # console_status: waits for the console's end and prints its exit status.
-console_status() { poll console_has_ended && tee "$pane/status-was-read" <"$pane/status"; }
+console_status() { poll console_has_ended && cat "$pane/status"; }
 
+# ended_with STATUS: waits for the console's end. Another status fails the script, also outside of `ok`.
 ended_with()
 {
     local status
     status=$(console_status) || return
-    [ "$status" = "$1" ] || { diag "exit status $status"; show_state; return 1; }
+    if [ "$status" != "$1" ]; then
+        show_state >&2
+        script_fails "the console ended with exit status $status instead of $1"
+        return
+    fi
+    : >"$pane/status-was-expected"
 }
 
 stderr_has() { grep -qF -- "$1" "$pane/stderr" || { diag <"$pane/stderr"; return 1; }; }

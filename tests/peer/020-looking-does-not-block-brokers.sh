@@ -18,7 +18,7 @@ inject '{delay: 1}'
 console_start --bootstrap-server "$address"
 poll test -s "$note"
 keys C-c
-console_status | diag
+ended_with 130
 is '... also if a slow broker answers after the end of a console' "$(cat "$note")" ''
 no_faults
 

@@ -76,7 +76,7 @@ answer ":write $scratch/saved.md"
 ok '... and saves it as Markdown' grep -q '^- \*\*What was lost:\*\* 1 partition' saved.md
 poll grep -q '^event.data-lost' "$folder/events/scripted.events"
 answer :quit
-poll ended_with 0
+ended_with 0
 is "a rescue is one event, with its replicas, and its steps are no moves" \
     "$(answer_of '[.items[] | select((.event | test("kafops|move")) and .from == null) | .text | sub(", by .*"; "")]' events)" \
     '0 ["rescue 2 partitions: orders:0, solo:0 (replicas 1,2,3 to 3,2,1; 1 to 4)"]'

@@ -27,7 +27,7 @@ poll grep -qs losing-data "$history"
 answer ':incident-report 1h'
 ok 'a live console reports that it reads the cluster' screen_lacks "can't read the cluster"
 answer :quit
-poll ended_with 0
+ended_with 0
 state groups trimmed caught-up
 is 'the history keeps the loss after the next commit' "$(unread)" '0 ["billing",5]'
 

@@ -77,7 +77,7 @@ state "${usual[@]}" down-2 shrunk
 ok 'a broker that stops is named' wait_text 'The settings of broker 2 are unknown'
 ok '... and its last answer no longer counts' screen_has -E 'log.retention.ms +1,3 .* unknown'
 keys C-c
-console_status >/dev/null
+ended_with 130
 ok 'the trace has the settings' test "$(recorded ssl.key.password)" -gt 0
 is '... but trace and log have no secret' "$(recorded hunter2)" 0
 console_start 80x24 replay "$scratch/trace" --speed 100
