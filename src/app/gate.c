@@ -76,7 +76,7 @@ static struct record_item record_item_of(
 		out.partitions = it->n_partitions;
 		out.replicas = it->n_replicas;
 	}
-	if ((ops->inverse != NULL && !ops->has_no_keys) || ops->is_resumable)
+	if (ops->inverse != NULL || ops->is_resumable)
 		undo_put_key(&out, it);
 	if (it->state == ITEM_DONE || it->state == ITEM_UNKNOWN)
 		out.outcome = it->state == ITEM_DONE ? OUTCOME_DONE : OUTCOME_UNKNOWN;
@@ -109,7 +109,7 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 /* A line of the journal has a limit, so a large record becomes several with the same id. */
 static bool write_parts(struct gate *g, struct record rest, struct err *err)
 {
-	size_t most = rest.is_format_2 ? RECORD_PART_MAX : SIZE_MAX;
+	size_t most = RECORD_PART_MAX;
 
 	if (rest.n_items > 0 && rest.items->commits)
 		most = RECORD_COMMITS_PART_MAX;
@@ -136,7 +136,6 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		.id = g->change.id,
 		.at = fa.now,
 		.phase = phase,
-		.is_format_2 = !cm->ops->has_format_1,
 		.is_undo = cm->is_undo,
 		.who = *g->opt.who,
 		.cluster_id = fa.cl->cluster_id,

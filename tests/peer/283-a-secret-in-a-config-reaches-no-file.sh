@@ -16,7 +16,6 @@ wait_text retention.ms
 
 is 'a value with a secret is set, and masked' "$(set_note https://u:hunter2@a.example)" '0 [null,"(hidden)","set"]'
 ok '... after a warning' warns "this setting can't be undone"
-is '... in a format that an older kafops skips' "$(jq .v "$XDG_STATE_HOME/kafops/journal" | sort -u)" 5
 is '... and has no undo' "$(edit --undo "$(last_id)" | cut -c1)" 3
 ok 'the console masks it' wait_text -E 'note +\(hidden\)'
 is 'the real values are compared' "$(set_note https://u:hunter2@b.example)" '0 ["(hidden)","(hidden)","set"]'

@@ -6,7 +6,7 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
-brokers_up orders,other,third,zones
+brokers_up orders,other,zones
 
 state movable groups configurable lack-alter
 is 'a preview refuses a change whose API is missing' \
@@ -33,10 +33,12 @@ keys D
 wait_text '2 warnings'
 answer orders
 answer redpan
-ok 'the console still takes the old name' poll has_requests delete 1
-is 'a command refuses another start of the id' "$(delete other --expect-cluster redpa | cut -c1)" 3
-is '... and takes the new name' "$(delete other --expect-cluster 5f3a9c | cut -c1)" 0
-is '... and the old name' "$(delete third --expect-cluster redpan | cut -c1)" 0
+ok "the console refuses the start that all Redpanda ids share" screen_has "redpan isn't"
+keys C-u
+answer 5f3a9c
+ok '... and takes the name' poll has_requests delete 1
+is 'a command refuses the shared start too' "$(delete other --expect-cluster redpan | cut -c1)" 3
+is '... and takes the name' "$(delete other --expect-cluster 5f3a9c | cut -c1)" 0
 
 keys 2
 state redpanda down-2

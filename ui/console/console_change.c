@@ -157,14 +157,11 @@ static void take_answer(struct console *co)
 	const char *cluster = expects_profile_name(co) ? "the cluster's name" : words->cluster;
 	const char *name = co->asks_cluster ? cluster : words->answer_name;
 	const char *typed = co->pr.le.text;
-	struct command_facts fa = operate_facts(&co->world.op);
-	bool is_old_name = co->asks_cluster && command_is_old_cluster_name(typed, &fa);
 	bool is_part = !co->asks_cluster && str_same(typed, words->part.text);
 
 	if (*typed == '\0')
 		return;
-	if (!is_old_name && !is_part &&
-		!is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
+	if (!is_part && !is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
 		const char *wrong =
 			arena_printf(co->ar, "%s isn't %s", console_shortened(co, typed, 12), name);
 

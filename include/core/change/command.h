@@ -133,15 +133,12 @@ struct command_ops {
 	bool can_deselect;  /* the operator may leave out single items; needs check_items */
 	bool is_cure;       /* it can end harm, so it never waits for newer partitions */
 	bool reads_again;   /* a new round comes right before the request */
-	bool has_format_1;  /* of the journal: only for the commands of the first release */
 	/* The check needs the configs of tiered topics. EFFECT_DELETES implies this. */
 	bool erases_remote_data;
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
 	const struct command_parameter *parameter; /* NULL: none */
 	/* Sets the items' `before` again; see undo.h. NULL: the command has no undo. */
 	const struct command_ops *inverse;
-	/* Its items in the journal keep their released form, which undo can't read. */
-	bool has_no_keys;
 	bool is_resumable; /* a later command reads its items, as an undo would */
 
 	const char *view;         /* of the console, which shows the result */
@@ -279,8 +276,6 @@ const char *command_rate_text(struct arena *ar, double bytes_per_s, double recor
 const char *command_names(struct arena *ar, const struct command *cm);
 /* The profile's name, else the first six characters of cluster_id_distinct(); "" if unknown. */
 const char *command_cluster_name(struct arena *ar, const struct command_facts *fa);
-/* Earlier releases called each Redpanda cluster "redpan", and that name still confirms a change. */
-bool command_is_old_cluster_name(const char *typed, const struct command_facts *fa);
 
 /* The resets that keep readers from skipping records after a change. */
 struct reset_advice {

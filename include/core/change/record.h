@@ -27,7 +27,7 @@ struct err;
 struct strbuf;
 
 enum { RECORD_VERSION = 5, RECORD_ITEMS_MAX = 100000 };
-/* Items, and findings, in one record of format 2. So many fit into a line with the longest names. */
+/* Items, and findings, in one record. So many fit into a line with the longest names. */
 enum { RECORD_PART_MAX = 5000, RECORD_COMMITS_PART_MAX = 200 };
 
 enum record_phase { RECORD_INTENT = 0, RECORD_OUTCOME, RECORD_REFUSED, RECORD_NOTE, RECORD_PHASES };
@@ -81,7 +81,7 @@ struct record {
 	uint64_t id;           /* one command's; 16 hexadecimal digits in JSON */
 	wall_ms at;
 	enum record_phase phase;
-	bool is_format_2;      /* the first release skips it; more records may continue its items and findings */
+	int format;            /* of the line that was read; 0: a new record, which gets RECORD_VERSION */
 	bool is_undo;          /* only written if set */
 	struct record_who who;
 	const char *cluster_id;      /* NULL unknown */

@@ -152,7 +152,6 @@ void operate_note_order(
 	struct record note = { .id = op->last_note_id,
 		.at = now,
 		.phase = RECORD_NOTE,
-		.is_format_2 = true,
 		.who = *who,
 		.cluster_id = cl->cluster_id,
 		.zookeeper = op->gate_options.zookeeper,

@@ -179,7 +179,7 @@ static bool names_cluster(const struct batch_change *bc)
 	if (!typed)
 		return false;
 	return str_same(typed, command_cluster_name(bc->cm->text, &fa)) ||
-		str_same(typed, fa.cl->cluster_id) || command_is_old_cluster_name(typed, &fa);
+		str_same(typed, fa.cl->cluster_id);
 }
 
 static size_t count_of(const struct batch_change *bc)
@@ -401,7 +401,7 @@ static void offer_undo(const struct batch_change *bc)
 {
 	struct batch_job *job = bc->job;
 	const struct command *cm = bc->cm;
-	bool has_undo = cm->ops->inverse && !cm->ops->has_no_keys && !cm->is_undo;
+	bool has_undo = cm->ops->inverse && !cm->is_undo;
 	bool may_have_changed = job->sent_id != 0 && command_totals(cm).n_refused < cm->n_items;
 	char id[RECORD_ID_MAX];
 

@@ -222,10 +222,3 @@ const char *command_cluster_name(struct arena *ar, const struct command_facts *f
 		return "";
 	return arena_printf(ar, "%.*s", CLUSTER_SHORT_ID, cluster_id_distinct(fa->cl->cluster_id));
 }
-
-bool command_is_old_cluster_name(const char *typed, const struct command_facts *fa)
-{
-	if (has_profile(fa) || fa->cl->cluster_id == NULL)
-		return false;
-	return strlen(typed) == CLUSTER_SHORT_ID && str_starts(fa->cl->cluster_id, typed);
-}

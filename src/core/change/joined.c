@@ -76,7 +76,8 @@ static void add_outcomes(struct record *change, const struct record *later, enum
 void record_join(struct record *change, const struct record *later, enum join_texts texts)
 {
 	bool is_outcome = later->phase == RECORD_OUTCOME;
-	bool is_next_part = later->phase == change->phase && (later->is_format_2 || is_outcome);
+	bool may_have_parts = is_outcome || later->format != 1;
+	bool is_next_part = later->phase == change->phase && may_have_parts;
 
 	if (is_outcome)
 		change->answered = later->at;

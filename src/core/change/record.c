@@ -306,31 +306,6 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 	return obj;
 }
 
-static bool has_masked_setting(const struct record *re)
-{
-	for (size_t i = 0; i < re->n_items; i++)
-		if (str_same(re->items[i].before, SETTING_HIDDEN) ||
-			str_same(re->items[i].after, SETTING_HIDDEN))
-			return record_ops(re)->effect == EFFECT_EDITS_CONFIG;
-	return false;
-}
-
-/*
- * An older kafops would compare a masked value, or undo a reset without its metadata. So it must
- * skip such a record.
- */
-static int format_of(const struct record *re)
-{
-	if (has_masked_setting(re))
-		return 5;
-	if (re->duty)
-		return 4;
-	for (size_t i = 0; i < re->n_items; i++)
-		if (re->items[i].metadata)
-			return 3;
-	return re->is_format_2 ? 2 : 1;
-}
-
 json_t *record_json(const struct record *re)
 {
 	json_t *obj = json_object(), *items = json_array(), *findings = json_array();
@@ -350,7 +325,7 @@ json_t *record_json(const struct record *re)
 	}
 	for (size_t i = 0; i < re->n_findings; i++)
 		json_push(findings, put_members(json_object(), &re->findings[i], finding_members));
-	json_put(obj, "v", json_integer(format_of(re)));
+	json_put(obj, "v", json_integer(re->format > 0 ? re->format : RECORD_VERSION));
 	json_put(obj, "id", json_text(record_id_text(id, re->id)));
 	json_put(obj, "at", json_text(UNITS_RFC3339(re->at)));
 	json_put(obj, "phase", json_text(record_phase_name(re->phase)));
@@ -568,7 +543,7 @@ bool record_read(const char *line, size_t n, struct record **out, struct err *er
 	if (ok && version > RECORD_VERSION)
 		ok = err_set(err, ERR_UNSUPPORTED, "written by a later version of kafops (v %lld)",
 			(long long)version);
-	re->is_format_2 = version >= 2;
+	re->format = (int)version;
 	re->is_undo = json_is_true(json_object_get(obj, "undo"));
 	ok = ok && read_id(obj, &re->id, err) && read_time(obj, &re->at, err) &&
 		read_phase(obj, &re->phase, err) && read_members(obj, re, top_members, err) &&

@@ -132,7 +132,7 @@ static void push_item(struct view *vm, const struct record *re, const struct rec
 	if (it->text == NULL || !journal_text_has_state(it->text, word))
 		strbuf_printf(&out, "%s%s", word, it->text != NULL ? ": " : "");
 	strbuf_put(&out, it->text != NULL ? it->text : "");
-	if (it->kafka_error != 0 && (it->outcome != OUTCOME_DONE || !re->is_format_2))
+	if (it->kafka_error != 0 && it->outcome != OUTCOME_DONE)
 		strbuf_printf(&out, " (error %d)", it->kafka_error);
 	if (it->after != NULL)
 		strbuf_printf(&out, "; requested value: %s", it->after);

@@ -479,15 +479,15 @@ static void our_own_removal_does_not_make_the_other_throttles_new(void **state)
 	assert_non_null(strstr(be->sent.s, "topic orders " LIST));
 }
 
-static void an_election_has_a_format_that_the_first_release_skips(void **state)
+static void each_record_has_the_current_format(void **state)
 {
 	struct gate_bench *be = *state;
 
 	begin(be, &command_elect_leaders, "orders");
 	confirm(be);
 	answer(be, OUTCOME_DONE);
-	assert_true(str_starts(be->journal.s, "{\"v\":2,"));
-	assert_null(strstr(be->journal.s, "\"v\":1"));
+	assert_true(str_starts(be->journal.s, "{\"v\":5,"));
+	assert_int_equal(be->last->format, RECORD_VERSION);
 }
 
 static void a_large_election_is_journaled_in_parts(void **state)
@@ -724,117 +724,71 @@ static void items_of_two_consumer_groups_differ(void **state)
 
 /* ---- undo ---- */
 
-/* The same command, with keys in the journal. */
-static struct command *with_keys(const struct command_ops *ops)
+/* Reads the journal's outcome of a new retention.ms for the topic orders. */
+static struct record *edit_record(const char *cluster_id, const char *outcome, int64_t czxid)
 {
-	static struct command_ops copy;
+	struct record *re = NULL;
+	SCOPED_STRBUF(line);
 
-	copy = *ops;
-	copy.has_no_keys = false;
-	return command_new(&copy);
+	strbuf_printf(&line,
+		"{\"v\":5,\"id\":\"0000000000000001\",\"at\":\"2026-01-02T03:04:05.678Z\","
+		"\"phase\":\"outcome\",\"command\":\"%s\",\"cluster_id\":\"%s\",\"items\":["
+		"{\"topic\":\"orders\",\"partition\":null,\"setting\":\"retention.ms\","
+		"\"before\":\"1\",\"after\":\"2\",\"outcome\":\"%s\",\"czxid\":%lld}]}",
+		command_alter_configs.name, cluster_id, outcome, (long long)czxid);
+	assert_true(record_read(line.s, line.len, &re, NULL));
+	return re;
 }
 
-/* Broker 1 has the rate 1000, and no follower rate. */
-static void set_rates(struct gate_bench *be, struct command *cm, enum outcome_code code)
+static struct command *undo_of(struct gate_bench *be, const struct record *re, struct err *err)
 {
-	command_add_rate(cm, facts(be).cl, 1, THROTTLE_LEADER_RATE, "7000");
-	command_add_rate(cm, facts(be).cl, 1, THROTTLE_FOLLOWER_RATE, "8000");
-	submit(be, cm);
-	answer(be, code);
-	fixture_znode(be->fx, "/config/brokers/1",
-		"{\"version\":1,\"config\":{\"" RATE "\":\"7000\",\"" FOLLOWER_RATE
-		"\":\"8000\"}}");
+	return command_undo(&command_alter_configs, &re, 1, re->id, facts(be).cl, err);
 }
 
-static struct command *undo_last(struct gate_bench *be, struct err *err)
-{
-	const struct record *records[] = { be->last };
-
-	return command_undo(&command_set_throttles, records, 1, be->cg->id, facts(be).cl, err);
-}
-
-static void an_undo_sends_the_previous_values_from_the_journal(void **state)
+static void an_undo_leaves_out_a_recreated_topic(void **state)
 {
 	struct gate_bench *be = *state;
+	struct record *re = edit_record(facts(be).cl->cluster_id, "taken", 987654);
+	struct command *cm = undo_of(be, re, NULL);
 
-	set_rates(be, with_keys(&command_set_throttles), OUTCOME_DONE);
-	strbuf_clear(&be->sent);
-	submit(be, undo_last(be, NULL));
-	assert_string_equal(be->sent.s, "to 1: broker 1 " FOLLOWER_RATE "; broker 1 " RATE ";");
-	assert_null(be->cg->cm->items[0].after);
-	assert_string_equal(be->cg->cm->items[1].setting, RATE);
-	assert_string_equal(be->cg->cm->items[1].after, "1000");
-}
-
-static void an_undo_leaves_a_value_that_has_changed_since(void **state)
-{
-	struct gate_bench *be = *state;
-
-	set_rates(be, with_keys(&command_set_throttles), OUTCOME_DONE);
-	fixture_znode(be->fx, "/config/brokers/1", CONFIG(RATE, "7000"));
-
-	struct command *cm = undo_last(be, NULL);
-
-	assert_int_equal(cm->n_items, 1);
-	assert_string_equal(cm->left_out[0].setting, FOLLOWER_RATE);
-	assert_string_equal(cm->left_out[0].reason, "throttle-changed");
-	command_free(&cm);
-}
-
-static void a_removed_list_is_set_again_unless_its_topic_was_recreated(void **state)
-{
-	struct gate_bench *be = *state;
-	struct command *cm = with_keys(&command_set_throttles);
-	const struct follower_edit edit = { .remove = &(struct replica_name){ NULL, 0, 4 },
-		.n_remove = 1 };
-
-	fixture_znode(be->fx, "/config/topics/orders", CONFIG(FOLLOWERS, "0:4"));
-	command_add_followers(cm, facts(be).cl, "orders", &edit);
-	submit(be, cm);
-	answer(be, OUTCOME_DONE);
-	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "0:1"));
-	cm = undo_last(be, NULL);
-	assert_int_equal(cm->n_items, 1);
-	assert_string_equal(cm->items[0].after, "0:4");
-	command_free(&cm);
-	fixture_children(be->fx, "/brokers/topics", (const char *const[]){ NULL });
-	fixture_children(be->fx, "/brokers/topics", (const char *const[]){ "orders", NULL });
-	fixture_znode(be->fx, ORDERS, "{\"version\":1,\"partitions\":{\"0\":[1,2]}}");
-	cm = undo_last(be, NULL);
+	assert_int_equal(cm->n_items, 0);
 	assert_string_equal(cm->left_out[0].reason, "recreated");
+	assert_string_equal(cm->left_out[0].after, "1");
 	command_free(&cm);
+	record_free(&re);
 }
 
 static void a_refused_change_has_no_undo(void **state)
 {
 	struct gate_bench *be = *state;
+	struct record *re = edit_record(facts(be).cl->cluster_id, "refused", 1);
 	struct err err = { 0 };
 
-	set_rates(be, with_keys(&command_set_throttles), OUTCOME_REFUSED);
-	assert_null(undo_last(be, &err));
+	assert_null(undo_of(be, re, &err));
 	assert_int_equal(err.code, ERR_NOT_FOUND);
+	record_free(&re);
 }
 
 static void a_change_of_another_cluster_has_no_undo(void **state)
 {
-	struct gate_bench *be = *state;
+	struct record *re = edit_record("another", "taken", 1);
 	struct err err = { 0 };
 
-	set_rates(be, with_keys(&command_set_throttles), OUTCOME_DONE);
-	mem_free(&be->last->cluster_id);
-	be->last->cluster_id = mem_strdup("another");
-	assert_null(undo_last(be, &err));
+	assert_null(undo_of(*state, re, &err));
 	assert_non_null(strstr(err.text, "this cluster"));
+	record_free(&re);
 }
 
-static void released_commands_write_no_keys_and_have_no_undo(void **state)
+static void a_change_of_throttles_has_no_undo(void **state)
 {
 	struct gate_bench *be = *state;
+	struct command *cm = command_new(&command_set_throttles);
 	struct err err = { 0 };
 
-	set_rates(be, command_new(&command_set_throttles), OUTCOME_DONE);
-	assert_null(strstr(be->journal.s, "\"setting\""));
-	assert_null(undo_last(be, &err));
+	command_add_rate(cm, facts(be).cl, 1, THROTTLE_LEADER_RATE, "7000");
+	submit(be, cm);
+	answer(be, OUTCOME_DONE);
+	assert_null(undo_of(be, be->last, &err));
 	assert_int_equal(err.code, ERR_REFUSED);
 }
 
@@ -874,16 +828,14 @@ UNIT_MAIN()
 		CLAIM(the_reason_to_stop_says_only_once_that_nothing_was_sent),
 		CLAIM(a_deselected_throttle_is_neither_sent_nor_journaled_as_an_item),
 		CLAIM(our_own_removal_does_not_make_the_other_throttles_new),
-		CLAIM(an_election_has_a_format_that_the_first_release_skips),
+		CLAIM(each_record_has_the_current_format),
 		CLAIM(a_large_election_is_journaled_in_parts),
 		CLAIM(a_request_has_the_polls_and_the_time_of_its_command),
 		CLAIM(items_of_two_consumer_groups_differ),
-		CLAIM(an_undo_sends_the_previous_values_from_the_journal),
-		CLAIM(an_undo_leaves_a_value_that_has_changed_since),
-		CLAIM(a_removed_list_is_set_again_unless_its_topic_was_recreated),
+		CLAIM(an_undo_leaves_out_a_recreated_topic),
 		CLAIM(a_refused_change_has_no_undo),
 		CLAIM(a_change_of_another_cluster_has_no_undo),
-		CLAIM(released_commands_write_no_keys_and_have_no_undo),
+		CLAIM(a_change_of_throttles_has_no_undo),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -60,7 +60,7 @@ static void a_line_has_every_field_in_its_order(void **state)
 	strbuf_init(&line);
 	record_write(re, &line);
 	assert_string_equal(line.s,
-		"{\"v\":1,\"id\":\"0193a7c4f2b81c07\",\"at\":\"2026-01-02T03:04:05.678Z\",\"phase\":\"intent\",\"user\":{\"login\":\"oncall\",\"uid\":1000,"
+		"{\"v\":5,\"id\":\"0193a7c4f2b81c07\",\"at\":\"2026-01-02T03:04:05.678Z\",\"phase\":\"intent\",\"user\":{\"login\":\"oncall\",\"uid\":1000,"
 		"\"host\":\"ops1.example\",\"ssh_client\":\"192.0.2.7\",\"tty\":null},\"pid\":4711,\"version\":\"kafops 0.1\",\"cluster_id\":null,"
 		"\"zookeeper\":null,\"mode\":\"operate\",\"command\":\"delete-topics\",\"danger\":3,\"effect\":null,\"pattern\":null,\"items\":["
 		"{\"topic\":\"a\",\"outcome\":null,\"czxid\":77,\"partitions\":4,\"replicas\":12,\"size_bytes\":100,\"kafka_error\":null,\"text\":null},"

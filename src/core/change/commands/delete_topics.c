@@ -87,7 +87,6 @@ const char *command_answer_text(
 
 const struct command_ops command_delete_topics = {
 	.name = "delete-topics",
-	.has_format_1 = true,
 	.danger = DANGER_DESTROYS,
 	.effect = EFFECT_DELETES,
 	.api = REQUEST_DELETE_TOPICS,

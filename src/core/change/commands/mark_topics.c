@@ -60,7 +60,6 @@ static struct command_words words(
 
 const struct command_ops command_mark_topics = {
 	.name = "mark-topics",
-	.has_format_1 = true,
 	.danger = DANGER_DESTROYS,
 	.effect = EFFECT_DELETES,
 	.api = REQUEST_CREATE_MARKER,

@@ -136,7 +136,6 @@ static struct command_words words(
 
 const struct command_ops command_move_controller = {
 	.name = "move-controller",
-	.has_format_1 = true,
 	.danger = DANGER_DESTROYS,
 	.api = REQUEST_DELETE_CONTROLLER,
 	.to_zookeeper = true,

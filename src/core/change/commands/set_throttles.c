@@ -171,8 +171,6 @@ const struct command_ops command_set_throttles = {
 		ASK_SETTINGS | ASK_TOPIC_CONFIGS | ASK_DISKS, /* a run measures a rate's effect */
 	.is_per_broker = true,
 	.can_deselect = true,
-	.inverse = &command_set_throttles,
-	.has_no_keys = true,
 	.view = "throttles",
 	.noun = "throttle",
 	.done = "changed",
