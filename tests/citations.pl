@@ -7,7 +7,7 @@ use File::Basename;
 use File::Find;
 use File::Glob 'bsd_glob';
 
-my @roots = qw(README.md CONTRIBUTING.md doc include man scripts src tests ui);
+my @roots = qw(README.md NEWS CONTRIBUTING.md doc include man scripts src tests ui);
 my $folder = join '|', qw(doc include man scripts src tests ui base core wire view io app batch);
 my $rule_code = qr/[RTP]\d\d?[a-z]?/;
 my $outside = qr{
@@ -33,7 +33,7 @@ sub prose {
     my ($path) = @_;
     my $text = read_file($path);
 
-    return $text if $path =~ /(?:\.md|README)$/;
+    return $text if $path =~ /(?:\.md|README|NEWS)$/;
     if ($path =~ /\.(?:c|h|def|java)$/) {
         my $code = qr{"(?:[^"\\\n]|\\.)*"|'(?:[^'\\]|\\.)'|[^\n"'/]+};
         $text =~ s{(/\*.*?\*/|//[^\n]*|"$rule_code")|$code}{$1 // ' '}gse;
@@ -64,7 +64,7 @@ for my $page (grep { /\.md$/ } @files) {
     $is_heading{ basename($page) . '#' . anchor($_) } = 1 for read_file($page) =~ /^#+ (.*)/mg;
 }
 
-my $source = qr{\.(?:c|h|def|java|md|sh|py|pl|awk|jq|t|scene)$|README$|^scripts/|/sandbox$};
+my $source = qr{\.(?:c|h|def|java|md|sh|py|pl|awk|jq|t|scene)$|README$|^NEWS$|^scripts/|/sandbox$};
 for my $path (sort grep { /$source/ } @files) {
     local $_ = prose($path);
     my $report = sub {

@@ -41,7 +41,7 @@ rejects() {
 }
 
 mkdir -p "$scratch"/{doc,include,man,scripts,src/base,src/core/deletion,tests,ui}
-touch "$scratch"/{README.md,CONTRIBUTING.md,man/kafops.1,src/base/str.c}
+touch "$scratch"/{README.md,NEWS,CONTRIBUTING.md,man/kafops.1,src/base/str.c}
 printf '## Topic rules\n| T1 | Queued |\n' >"$scratch/src/core/deletion/rules.md"
 
 rejects src/a.c '/* reference 2.13 */' 'outside document: reference 2.13'

@@ -28,7 +28,7 @@ is 'its program is the one that was built here' "$("$scratch/root/usr/bin/kafops
 is 'it has the manual and the completion of three shells' "$(missing usr/share/man/man1/kafops.1.gz \
     usr/share/man/man5/kafops-config.5.gz usr/share/man/man5/kafops-journal.5.gz usr/share/bash-completion/completions/kafops \
     usr/share/man/man5/kafops-output.5.gz usr/share/doc/kafops/{deletion-rules,kafka-in-zookeeper}.md \
-    usr/share/zsh/vendor-completions/_kafops usr/share/fish/vendor_completions.d/kafops.fish)" ''
+    usr/share/doc/kafops/NEWS.gz usr/share/zsh/vendor-completions/_kafops usr/share/fish/vendor_completions.d/kafops.fish)" ''
 ok 'it has the examples' diff -r "$top_srcdir/contrib" "$scratch/root/usr/share/doc/kafops/examples"
 is 'its version is that of the program' "$(dpkg-deb -f "$deb" Version)" "$("$KAFOPS" --version | sed -n '1s/^kafops \([0-9.]*\).*/\1/p')"
 is 'its dependencies are what a system that runs kafops has' "$(dpkg-deb -f "$deb" Depends | grep -c libc6),$(uninstalled)" 1,

@@ -57,7 +57,8 @@ if [ "$top_builddir" -ef "$top_srcdir/build/demo" ]; then
     ok 'the installed program lists topics' grep -q '^orders ' <(alone topics)
     ok 'man finds the manual' man -M "$prefix/share/man" -w kafops
     ok 'bash loads the completion' bash -c ". '$prefix/share/bash-completion/completions/kafops' && complete -p kafops"
-    ok 'the handbook is complete' diff -r -x examples "$top_srcdir/doc" "$prefix/share/doc/kafops"
+    ok 'the handbook is complete' diff -r -x examples -x NEWS "$top_srcdir/doc" "$prefix/share/doc/kafops"
+    ok '... and NEWS is next to it' cmp "$top_srcdir/NEWS" "$prefix/share/doc/kafops/NEWS"
     ok 'the examples are complete' diff -r "$top_srcdir/contrib" "$prefix/share/doc/kafops/examples"
     is 'no file is a link' "$(find "$prefix" -type l)" ''
     # Assertions name their source files.

@@ -36,7 +36,7 @@ cd "$scratch" || exit
 ok 'the checksum fits a copy of the archive' sha256sum --check "$name.tar.gz.sha256"
 must tar -xf "$name.tar.gz"
 is 'the archive has manuals and completions' "$(lacking "$name/share" man/man1/kafops.1 man/man5/kafops-config.5 \
-    doc/kafops/{README.md,LICENSE,install.md} bash-completion/completions/kafops zsh/site-functions/_kafops \
+    doc/kafops/{README.md,LICENSE,NEWS,install.md} bash-completion/completions/kafops zsh/site-functions/_kafops \
     fish/vendor_completions.d/kafops.fish)" ''
 ok '... and the examples' diff -r "$top_srcdir/contrib" "$name/share/doc/kafops/examples"
 is "... and the libraries' licenses" "$(lacking "$name/share/doc/kafops/licenses" common-licenses/LGPL-2.1 \
