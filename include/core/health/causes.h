@@ -28,14 +28,14 @@ enum health_cause_kind {
 };
 
 /* A partition counts only for its worst harm, but can have several causes. */
-enum harm {
-	HARM_OFFLINE,
+enum hurt_kind {
+	HURT_OFFLINE,
 	/* The leader's replica is in a failed log dir, and a KRaft controller doesn't know that:
 	 * always before Kafka 3.7, and on 4.4.0 for a replica that has just been moved. */
-	HARM_UNUSABLE,
-	HARM_UNDER_MIN,
-	HARM_UNDER,
-	HARMS
+	HURT_UNUSABLE,
+	HURT_UNDER_MIN,
+	HURT_UNDER,
+	HURT_KINDS
 };
 
 /* Of replicas that are out of sync on a broker that works. */
@@ -50,8 +50,9 @@ struct topic_harms {
 	struct topic_harm {
 		enum health_cause_kind kind;
 		int32_t broker;
-		uint32_t n_partitions[HARMS];
-		uint32_t fewest_in_sync[HARMS]; /* of those partitions; 0 if they are offline */
+		uint32_t n_partitions[HURT_KINDS];
+		uint32_t
+			fewest_in_sync[HURT_KINDS]; /* of those partitions; 0 if they are offline */
 		struct backlog backlog;
 	} * v;
 	size_t n;
@@ -77,7 +78,7 @@ struct health_cause {
 	enum health_cause_kind kind;
 	int32_t broker; /* or BROKER_NONE */
 	size_t variant; /* tells causes of one kind and broker apart */
-	struct hurt hurt[HARMS];
+	struct hurt hurt[HURT_KINDS];
 	struct backlog backlog;
 	bool is_lost_controller;     /* the broker is also a controller */
 	size_t n_moves, n_deletions; /* that it blocks */

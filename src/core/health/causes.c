@@ -27,7 +27,7 @@ static void backlog_add(struct backlog *sum, struct backlog more)
 static struct topic_harm *blame(struct topic_harms *harms, const struct partition *pt,
 	enum health_cause_kind kind, int32_t broker)
 {
-	enum harm harm = pt->flags & PT_UNDER_MIN ? HARM_UNDER_MIN : HARM_UNDER;
+	enum hurt_kind harm = pt->flags & PT_UNDER_MIN ? HURT_UNDER_MIN : HURT_UNDER;
 	size_t i = 0;
 
 	while (i < harms->n && (harms->v[i].kind != kind || harms->v[i].broker != broker))
@@ -37,11 +37,11 @@ static struct topic_harm *blame(struct topic_harms *harms, const struct partitio
 		harms->v[i] = (struct topic_harm){ kind, broker, .backlog.throttle = INT64_MAX };
 	}
 	if (kind == CAUSE_DIR_OFFLINE && broker == pt->leader)
-		harm = HARM_UNUSABLE;
+		harm = HURT_UNUSABLE;
 	if (pt->flags & PT_OFFLINE)
-		harm = HARM_OFFLINE;
+		harm = HURT_OFFLINE;
 	struct topic_harm *found = &harms->v[i];
-	uint32_t n_in_sync = harm == HARM_OFFLINE ? 0 : pt->n_isr;
+	uint32_t n_in_sync = harm == HURT_OFFLINE ? 0 : pt->n_isr;
 
 	if (found->n_partitions[harm] == 0 || n_in_sync < found->fewest_in_sync[harm])
 		found->fewest_in_sync[harm] = n_in_sync;
@@ -234,7 +234,7 @@ void health_causes_add(
 	for (size_t i = 0; i < harms->n; i++) {
 		struct health_cause *cause = add(sum, harms->v[i].kind, harms->v[i].broker, 0);
 
-		for (enum harm harm = 0; harm < HARMS; harm++)
+		for (enum hurt_kind harm = 0; harm < HURT_KINDS; harm++)
 			hurt_add(&cause->hurt[harm],
 				(struct hurt_topic){ .name = topic,
 					.n_partitions = harms->v[i].n_partitions[harm],
@@ -290,7 +290,7 @@ static void explain_no_leader(struct health_causes *all, struct health_cause *ca
 
 	if (!effect)
 		return;
-	cause->hurt[HARM_OFFLINE] = effect->hurt[HARM_OFFLINE];
+	cause->hurt[HURT_OFFLINE] = effect->hurt[HURT_OFFLINE];
 	array_remove(all->v, all->n, (size_t)(effect - all->v));
 }
 
@@ -379,7 +379,7 @@ static int worst_first(const void *left, const void *right)
 	const struct health_cause *a = left, *b = right;
 	bool leads = a->kind < CAUSE_BROKER_DOWN || b->kind < CAUSE_BROKER_DOWN;
 
-	for (enum harm harm = 0; harm < HARM_UNDER && !leads; harm++)
+	for (enum hurt_kind harm = 0; harm < HURT_UNDER && !leads; harm++)
 		if (a->hurt[harm].n_partitions != b->hurt[harm].n_partitions)
 			return a->hurt[harm].n_partitions > b->hurt[harm].n_partitions ? -1 : 1;
 	if (a->kind != b->kind)

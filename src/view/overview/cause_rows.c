@@ -77,9 +77,10 @@ static const char *more_text(const struct cause_writer *wr, size_t n, const char
 }
 
 /* "20 offline: orders.events, payments.ledger and 6 more topics" */
-static const char *hurt_text(const struct cause_writer *wr, const struct hurt *hurt, enum harm harm)
+static const char *hurt_text(
+	const struct cause_writer *wr, const struct hurt *hurt, enum hurt_kind harm)
 {
-	static const char *const states[HARMS] = { "offline", "with an unusable leader",
+	static const char *const states[HURT_KINDS] = { "offline", "with an unusable leader",
 		"under min ISR", "under-replicated" };
 	const char *text =
 		arena_printf(wr->ar, "%s %s: %s", UNITS_COUNT((int64_t)hurt->n_partitions),
@@ -130,7 +131,7 @@ static const char *start_step(
 		return arena_printf(wr->ar,
 			"Start broker %d, and keep its data. Then {rescue}.\n%s", br->id,
 			lost_eligible_text(risk.n_stranded, wr->ar));
-	if (cause->hurt[HARM_OFFLINE].n_partitions > 0)
+	if (cause->hurt[HURT_OFFLINE].n_partitions > 0)
 		return arena_printf(wr->ar,
 			"Start broker %d%s, and keep its data: the offline partitions need it.\n"
 			"If it is lost for good, " SEE_RESCUE,
@@ -285,7 +286,7 @@ static const char *free_and_restart_step(
 {
 	if (caution)
 		return arena_printf(wr->ar, FREE_SPACE_STEP "\n%s", caution);
-	for (enum harm harm = 0; harm < HARM_UNDER; harm++)
+	for (enum hurt_kind harm = 0; harm < HURT_UNDER; harm++)
 		if (cause->hurt[harm].n_partitions > 0)
 			return arena_printf(wr->ar,
 				FREE_SPACE_STEP
@@ -301,8 +302,8 @@ static struct cause_text dir_offline(
 {
 	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
 	struct cause_text text = { .state = "offline", .opens = &dir_list };
-	bool may_be_only_copy = cause->hurt[HARM_UNUSABLE].n_partitions > 0 ||
-		cause->hurt[HARM_OFFLINE].n_partitions > 0 || !cluster_counts_are_whole(wr->cl);
+	bool may_be_only_copy = cause->hurt[HURT_UNUSABLE].n_partitions > 0 ||
+		cause->hurt[HURT_OFFLINE].n_partitions > 0 || !cluster_counts_are_whole(wr->cl);
 	const char *paths = "", *caution = start_caution_advice(wr->cl, cause->broker, wr->ar);
 	size_t n = 0;
 
@@ -330,7 +331,7 @@ static struct cause_text dir_offline(
 	}
 	/* safe-to-stop never allows the stop of a broker that a stopped partition needs. */
 	text.step = arena_printf(wr->ar,
-		may_be_only_copy || cause->hurt[HARM_UNDER_MIN].n_partitions > 0
+		may_be_only_copy || cause->hurt[HURT_UNDER_MIN].n_partitions > 0
 			? "Repair the disk or free space%s\nRestart broker %d next. "
 			  "{Safe-to-stop=%d} to see what that stops."
 			: "Repair the disk%s Before you restart broker %d, {safe-to-stop=%d}.",
@@ -346,7 +347,7 @@ static struct cause_text dir_offline(
 	if (caution)
 		text.step =
 			arena_printf(wr->ar, "Repair the disk, and keep its data.\n%s", caution);
-	if (cause->hurt[HARM_OFFLINE].n_partitions > 0) {
+	if (cause->hurt[HURT_OFFLINE].n_partitions > 0) {
 		text.step = arena_printf(wr->ar, "%s\nIf the disk is lost, " SEE_RESCUE, text.step);
 		text.opens = &rescue_list;
 	}
@@ -478,7 +479,7 @@ static struct cause_text no_leader(const struct cause_writer *wr, const struct h
 			.step = "To elect the best replica, " SEE_RESCUE, .opens = &rescue_list };
 	return (struct cause_text){ "The controller has elected", "no leader",
 		.step = "If this lasts, {dirs for the log dirs}, and read the controller's log.",
-		.opens = &partition_list, .arg = cause->hurt[HARM_OFFLINE].worst[0].name };
+		.opens = &partition_list, .arg = cause->hurt[HURT_OFFLINE].worst[0].name };
 }
 
 static struct cause_text move_holds(const struct cause_writer *wr, const struct health_cause *cause)
@@ -500,7 +501,7 @@ static struct cause_text few_replicas(
 		" than min.insync.replicas",
 		.step = "Add replicas, or {set on the topic|run kafops configs} to lower "
 			"min.insync.replicas.",
-		.opens = &partition_list, .arg = cause->hurt[HARM_UNDER_MIN].worst[0].name };
+		.opens = &partition_list, .arg = cause->hurt[HURT_UNDER_MIN].worst[0].name };
 }
 
 static const char *moves_text(const struct cause_writer *wr, const struct health_cause *cause)
@@ -643,7 +644,7 @@ static void put_title(struct overview_rows *rows, const struct cause_writer *wr,
 {
 	const char *subject = text->subject ? arena_printf(wr->ar, "%s ", text->subject) : "";
 	bool has_failed = text->is_critical || cause->kind <= CAUSE_NO_LEADER ||
-		cause->hurt[HARM_UNDER_MIN].n_partitions > 0;
+		cause->hurt[HURT_UNDER_MIN].n_partitions > 0;
 	struct overview_line title = { arena_printf(wr->ar, "cause:%d:%d:%zu", (int)cause->kind,
 					       cause->broker, cause->variant),
 		arena_printf(wr->ar, "%s%s%s", subject, text->state, text->rest ? text->rest : ""),
@@ -667,7 +668,7 @@ static const char *groups_text(const struct cause_writer *wr, const struct healt
 {
 	const struct traffic *tr = wr->cl->traffic;
 	size_t n_stopped =
-		cause->hurt[HARM_OFFLINE].n_partitions + cause->hurt[HARM_UNDER_MIN].n_partitions;
+		cause->hurt[HURT_OFFLINE].n_partitions + cause->hurt[HURT_UNDER_MIN].n_partitions;
 	const char *first = NULL;
 	size_t n = 0;
 
@@ -686,8 +687,8 @@ static void put_effects(
 	size_t first = rows->n;
 
 	/* Clients don't notice under-replication, so it is named only if nothing is worse. */
-	for (enum harm harm = 0; harm < HARMS; harm++)
-		if (cause->hurt[harm].n_topics > 0 && (harm != HARM_UNDER || rows->n == first))
+	for (enum hurt_kind harm = 0; harm < HURT_KINDS; harm++)
+		if (cause->hurt[harm].n_topics > 0 && (harm != HURT_UNDER || rows->n == first))
 			put_text(rows, wr, hurt_text(wr, &cause->hurt[harm], harm), CELL_NORMAL);
 	put_text(rows, wr, groups_text(wr, cause), CELL_NORMAL);
 	if (cause->is_lost_controller)
