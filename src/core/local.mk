@@ -364,6 +364,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/check/forecast.c \
 	src/core/reassign/check/layout.c \
 	src/core/reassign/check/layout_cause.c \
+	src/core/reassign/check/layout_disks.c \
 	src/core/reassign/check/layout_impl.h \
 	src/core/reassign/check/layout_judge.c \
 	src/core/reassign/check/layout_text.c \

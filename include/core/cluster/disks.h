@@ -36,6 +36,7 @@ struct disk_dir {
 	int16_t error;               /* Kafka's code; 56 (KAFKA_STORAGE_ERROR): offline; 0 none */
 	bool is_cordoned;            /* it gets no new replicas (cordoned.log.dirs) */
 	int64_t total_bytes, usable_bytes; /* of the volume; -1 unknown (before KIP-827, API version 4) */
+	uint16_t volume;             /* the same number above 0 for log dirs that share a volume; 0: it has its own */
 	int64_t probed_usable;       /* by the model: usable_bytes at the disks' `probed` */
 	int64_t size_bytes;          /* sum over its replicas, future ones too */
 	uint32_t n_replicas;         /* current ones, orphans too */
@@ -47,6 +48,7 @@ struct disk_dir {
 	int64_t given_bytes;         /* by the model: its size by --log-dir-size; 0: none */
 	/* By the model; see core/rates/rates.h. The growth is what retention doesn't delete again. */
 	double written_per_s, growth_per_s;
+	double volume_written_per_s, volume_growth_per_s; /* with the log dirs that share its space */
 	dur_ms until_full;
 	bool may_fill;               /* within two days, if retention deleted nothing */
 	bool lacks_dates;            /* the forecast guesses when the records of a log expire */
@@ -77,6 +79,10 @@ struct disk_space {
 /* If the broker and the operator both give a size, the size that leaves less room counts. `given` may be -1. */
 struct disk_space disk_space_of(const struct disk_dir *dir, int64_t given);
 static inline struct disk_space disk_dir_space(const struct disk_dir *dir) { return disk_space_of(dir, dir->given_bytes > 0 ? dir->given_bytes : -1); }
+/* The log dir's `volume`, or 0 if the given size counts, which is the log dir's own. */
+int disk_volume_of(const struct disk_dir *dir, int64_t given);
+/* What one of them stores takes the free space of the other. Both are of one broker, and may be the same. */
+bool disk_dirs_share_space(const struct disk_dir *a, const struct disk_dir *b);
 
 /* When the dir failed. */
 static inline struct since disk_dir_since(const struct disk_dir *dir) { return dir->recalled.at.ms ? dir->recalled : (struct since){ dir->failed, false }; }

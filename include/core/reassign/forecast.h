@@ -11,8 +11,8 @@
 
 struct forecast_dir {
 	const char *path;
-	int64_t now, peak, final, total; /* bytes */
-	int64_t logs;                    /* the part of `now` that replicas take */
+	int64_t now, peak, final, total; /* bytes of its volume, which log dirs can share */
+	int64_t logs, final_logs;        /* the parts of `now` and `final` that its replicas take */
 };
 
 /* What producers write to a broker as a leader, and to all its replicas. */

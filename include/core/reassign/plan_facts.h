@@ -84,6 +84,9 @@ struct pattern *plan_accepted_new(const struct plan_settings *settings);
 int plan_fill_percent(const struct plan_facts *fa);
 /* If the broker and the settings both give a size, the size that leaves less room counts. */
 struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir);
+/* As disk_dirs_share_space, with the sizes of the settings. */
+bool plan_dirs_share_space(const struct plan_facts *fa, int32_t broker, const struct disk_dir *a,
+	const struct disk_dir *b);
 /* What a new replica must copy: the leader's size, else the largest replica's; -1 unknown. */
 int64_t plan_partition_bytes(
 	const struct cluster *cl, const struct topic *tp, const struct partition *pt);

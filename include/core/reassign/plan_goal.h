@@ -101,6 +101,8 @@ bool goal_only_reorders(enum goal_kind kind);
 bool goal_empties_dir(const struct goal *goal);
 /* Of brokers or of log dirs. */
 bool goal_is_balance(enum goal_kind kind);
+/* The goal is a balance that includes the broker's disks, so none of them should stay full. */
+bool goal_balances_disks_of(const struct goal *goal, int32_t broker);
 /* The goal moves replicas or leaders off its `brokers`, or out of its log dir. */
 bool goal_relieves(const struct goal *goal);
 bool goal_excludes_dir(const struct goal *goal, int32_t broker, const char *path);

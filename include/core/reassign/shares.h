@@ -10,10 +10,14 @@
 
 enum { SHARE_UNPLACED = -1 };
 
-/* The disks of a node. */
+/* The disks of a node. Log dirs that share a volume have equal parts of it. */
 struct share_disks {
 	int64_t size;    /* -1: unknown */
 	int64_t foreign; /* the used bytes that are no replicas */
+	int64_t limit;   /* goals fill them up to this */
+	/* An empty log dir may be on a shared volume unseen. Sizes differ only beyond that doubt.
+	 */
+	int64_t least_size, most_size;
 };
 
 struct share_node {
@@ -33,15 +37,19 @@ struct shares;
 
 struct share_disks share_disks_of_broker(const struct plan_facts *fa, const struct broker *br);
 struct share_disks share_disks_of_dir(
-	const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir);
+	const struct plan_facts *fa, const struct broker *br, const struct disk_dir *dir);
 
 /*
  * Brokers have equal shares of the `bytes` that they must store. If their disks are unequal, a
  * share stops where its broker would be over half full, and fuller than the fullest broker is
- * today.
+ * today. While other brokers have room, it also stops where the `tolerance` of a goal could take
+ * the broker above its limit.
  */
-void shares_fit_brokers(struct share_node *nodes, int n, int64_t bytes);
-/* Log dirs have equal shares. If their disks are unequal, the shares make them equally full. */
+void shares_fit_brokers(struct share_node *nodes, int n, int64_t bytes, int tolerance);
+/*
+ * Log dirs have equal shares. If their disks are unequal, or if that would take one above its
+ * limit without need, the shares make them equally full.
+ */
 void shares_fit_dirs(struct share_node *nodes, int n, int64_t bytes);
 
 /* Borrows the nodes. */

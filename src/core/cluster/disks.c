@@ -7,6 +7,7 @@
 
 #include "base/array.h"
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/error_codes.h"
@@ -200,11 +201,54 @@ static void sum_up(struct disks *ds)
 	}
 }
 
+/* Writes go on between the figures of two log dirs. Small logs must agree more closely, or all nearly empty disks would. */
+static bool have_equal_figures(const struct disk_dir *a, const struct disk_dir *b)
+{
+	enum { MOST_APART = 1 << 20, LOG_PARTS = 16 };
+	int64_t apart = MIN(MIN(a->size_bytes, b->size_bytes) / LOG_PARTS, MOST_APART);
+
+	return a->total_bytes == b->total_bytes && llabs(a->usable_bytes - b->usable_bytes) <= apart;
+}
+
+static bool may_share_volume(const struct disk_dir *dir)
+{
+	bool has_figures = dir->total_bytes > 0 && dir->usable_bytes >= 0;
+
+	return has_figures && !dir->error && dir->size_bytes > 0 && dir->volume == 0;
+}
+
+/*
+ * Kafka doesn't name the volume of a log dir, and separate disks can be alike. So log dirs count as one volume only if each
+ * holds data, their figures are equal, and the used bytes cover the replicas of all of them.
+ */
+static void find_volumes(struct disks *ds)
+{
+	for (size_t i = 0; i < ds->n_dirs; i++) {
+		struct disk_dir *first = &ds->dirs[i];
+
+		if (!may_share_volume(first))
+			continue;
+		int64_t logs = first->size_bytes;
+
+		for (struct disk_dir *dir = first + 1; dir < ds->dirs + ds->n_dirs; dir++) {
+			if (!may_share_volume(dir) || !have_equal_figures(first, dir))
+				continue;
+			int64_t used = first->total_bytes - MIN(first->usable_bytes, dir->usable_bytes);
+
+			if (used < disk_bytes_plus(logs, dir->size_bytes))
+				continue;
+			logs = disk_bytes_plus(logs, dir->size_bytes);
+			first->volume = dir->volume = (uint16_t)(i + 1);
+		}
+	}
+}
+
 void disks_finish(struct disks *ds)
 {
 	sort_dirs(ds);
 	sort_replicas(ds);
 	sum_up(ds);
+	find_volumes(ds);
 	making_of(ds)->dir = -1;
 }
 
@@ -374,9 +418,29 @@ int64_t dir_size_of(const struct dir_size *sizes, size_t n, int32_t broker, cons
 	return bytes;
 }
 
+static bool reported_size_counts(const struct disk_dir *dir, int64_t given)
+{
+	return dir->total_bytes > 0 && dir->usable_bytes >= 0 && (given < 0 || dir->usable_bytes < given - dir->size_bytes);
+}
+
+int disk_volume_of(const struct disk_dir *dir, int64_t given)
+{
+	return reported_size_counts(dir, given) ? dir->volume : 0;
+}
+
+static int volume_of(const struct disk_dir *dir)
+{
+	return disk_volume_of(dir, dir->given_bytes > 0 ? dir->given_bytes : -1);
+}
+
+bool disk_dirs_share_space(const struct disk_dir *a, const struct disk_dir *b)
+{
+	return a == b || (volume_of(a) != 0 && volume_of(a) == volume_of(b));
+}
+
 struct disk_space disk_space_of(const struct disk_dir *dir, int64_t given)
 {
-	if (dir->total_bytes > 0 && dir->usable_bytes >= 0 && (given < 0 || dir->usable_bytes < given - dir->size_bytes))
+	if (reported_size_counts(dir, given))
 		return (struct disk_space){ dir->total_bytes, dir->usable_bytes };
 	return (struct disk_space){ given, given < 0 ? -1 : given > dir->size_bytes ? given - dir->size_bytes : 0 };
 }

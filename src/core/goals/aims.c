@@ -75,7 +75,7 @@ static void describe_nodes(struct aims *am)
 	if (pm->has_dirs_as_nodes)
 		shares_fit_dirs(am->nodes, pm->n_nodes, bytes);
 	else
-		shares_fit_brokers(am->nodes, pm->n_nodes, bytes);
+		shares_fit_brokers(am->nodes, pm->n_nodes, bytes, pm->tolerance);
 }
 
 static void add_to_shares(struct shares *sh, struct parts parts, enum amount by, bool is_balance)

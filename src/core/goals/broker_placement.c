@@ -29,12 +29,10 @@ static void read_broker(struct goal_context *gc, int at)
 			node->rack = i;
 	node->volume = share_disks_of_broker(gc->fa, br);
 	node->n_disks = n_dirs ? n_dirs : 1;
-	node->disks = placement_array(&gc->pm, node->n_disks, struct disk);
+	node->disks = n_dirs ? goal_disks(gc, br) : placement_array(&gc->pm, 1, struct disk);
 	node->default_disk = n_dirs ? goal_default_dir(br->disks) : 0;
-	for (int i = 0; i < n_dirs; i++) {
-		node->disks[i] = goal_disk(gc, br->id, &br->disks->dirs[i]);
+	for (int i = 0; i < n_dirs; i++)
 		node->stored = disk_bytes_plus(node->stored, node->disks[i].stored);
-	}
 	if (n_dirs == 1)
 		node->disks[0].path = NULL;
 }

@@ -126,25 +126,48 @@ bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp)
 	return true;
 }
 
-struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struct disk_dir *dir)
+static struct disk disk_of(
+	const struct goal_context *gc, const struct broker *br, const struct disk_dir *dir)
 {
-	struct volume vo = plan_volume(gc->fa, broker, dir);
+	struct volume vo = plan_volume(gc->fa, br->id, dir);
 	struct disk disk = { dir->path, .room = -1, .has_limit = true };
 
 	if (dir->error || dir->size_bytes > PLACEMENT_BYTES_MAX)
 		return disk;
-	disk.volume = share_disks_of_dir(gc->fa, broker, dir);
+	disk.volume = share_disks_of_dir(gc->fa, br, dir);
 	disk.stored = disk.bytes = dir->size_bytes;
 	disk.n_replicas = (int)dir->n_replicas;
-	if (dir->is_cordoned || goal_has_relieved(gc, broker, dir->path))
+	if (dir->is_cordoned || goal_has_relieved(gc, br->id, dir->path))
 		return disk;
 	disk.has_limit = vo.limit >= 0;
 	disk.room = disk.has_limit ? larger(vo.limit - larger(vo.used, 0), -1) : 0;
 	return disk;
 }
 
+struct disk *goal_disks(struct goal_context *gc, const struct broker *br)
+{
+	const struct disks *ds = br->disks;
+	struct disk *disks = placement_array(&gc->pm, ds->n_dirs, struct disk);
+
+	for (size_t i = 0; i < ds->n_dirs; i++) {
+		size_t first = 0;
+
+		disks[i] = disk_of(gc, br, &ds->dirs[i]);
+		while (!plan_dirs_share_space(gc->fa, br->id, &ds->dirs[i], &ds->dirs[first]))
+			first++;
+		if (first == i)
+			continue;
+		disks[i].neighbour =
+			disks[first].neighbour ? disks[first].neighbour : &disks[first];
+		disks[first].neighbour = &disks[i];
+	}
+	return disks;
+}
+
 void goal_reserve_room(struct disk *disk, int64_t bytes)
 {
+	for (struct disk *next = disk->neighbour; next && next != disk; next = next->neighbour)
+		next->room = larger(next->room - bytes, -1);
 	disk->room = larger(disk->room - bytes, -1);
 	disk->bytes = MIN(disk_bytes_plus(disk->bytes, bytes), PLACEMENT_BYTES_MAX);
 }

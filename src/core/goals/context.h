@@ -48,7 +48,8 @@ int goal_default_dir(const struct disks *ds);
 bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char *path);
 /* For a partition that the goal would change. Warns once per topic. */
 bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp);
-struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struct disk_dir *dir);
+/* One for each log dir of the broker. They are freed with the placement. */
+struct disk *goal_disks(struct goal_context *gc, const struct broker *br);
 /* For the rest of a copy in progress. */
 void goal_reserve_room(struct disk *disk, int64_t bytes);
 /* `what` names the replica: "the replica from broker 8". `target` could take it, given room. */

@@ -149,6 +149,8 @@ static void read_broker(struct dir_context *dc)
 	dc->pm->tolerance = dc->gc->goal->tolerance;
 	dc->pm->has_dirs_as_nodes = true;
 	dc->pm->counts_replicas = disks_size(ds) == 0;
+	struct disk *disks = goal_disks(dc->gc, dc->br);
+
 	for (int i = 0; i < dc->pm->n_nodes; i++) {
 		struct node *node = &dc->pm->nodes[i];
 
@@ -156,8 +158,7 @@ static void read_broker(struct dir_context *dc)
 			!goal_has_relieved(dc->gc, dc->br->id, ds->dirs[i].path);
 		node->n_disks = 1;
 		node->default_disk = NOWHERE;
-		node->disks = placement_array(dc->pm, 1, struct disk);
-		node->disks[0] = goal_disk(dc->gc, dc->br->id, &ds->dirs[i]);
+		node->disks = &disks[i];
 		node->volume = node->disks->volume;
 	}
 	goal_each_pending_log(dc->gc, read_pending_log, dc);

@@ -138,7 +138,7 @@ static void move_out(struct freeing *fr, struct replica *re)
 	}
 	struct disk *disk = &fr->pm->nodes[fr->node].disks[re->home_disk];
 
-	disk->room -= re->part->bytes;
+	disk_take_room(disk, re->part->bytes);
 	disk->bytes += re->part->bytes;
 	disk->n_replicas++;
 	re->part->needs_entry = true;
@@ -205,6 +205,24 @@ static void free_bytes(struct freeing *fr)
 			fr->has_evicted ? " Replicas on cordoned brokers must move too." : "");
 }
 
+/* A move inside a volume frees no space. It only helps to empty the log dir. */
+static void close_dirs(struct freeing *fr, const struct broker *br, const struct disk_dir *freed)
+{
+	const struct goal_context *gc = fr->gc;
+	bool empties_dir = gc->goal->bytes == GOAL_FREE_ALL && !gc->is_by_topic;
+
+	for (size_t i = 0; i < br->disks->n_dirs; i++) {
+		const struct disk_dir *dir = &br->disks->dirs[i];
+		struct disk *disk = &fr->pm->nodes[fr->node].disks[i];
+		bool is_useless = !empties_dir && plan_dirs_share_space(gc->fa, br->id, freed, dir);
+
+		if (dir == freed || is_useless)
+			*disk = (struct disk){
+				.room = -1, .neighbour = disk->neighbour, .has_limit = true
+			};
+	}
+}
+
 void goal_free(struct goal_context *gc)
 {
 	const struct broker *br = cluster_broker_find(gc->cl, gc->goal->brokers.v[0]);
@@ -222,8 +240,7 @@ void goal_free(struct goal_context *gc)
 			plan_term(gc->fa, "--replace-lost", "the goal Replace lost replicas"));
 		return;
 	}
-	gc->pm.nodes[fr.node].disks[dir - br->disks->dirs] =
-		(struct disk){ .room = -1, .has_limit = true };
+	close_dirs(&fr, br, dir);
 	list_movable_logs(&fr, br);
 	if (gc->goal->bytes != GOAL_FREE_ALL) {
 		free_bytes(&fr);

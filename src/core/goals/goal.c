@@ -232,11 +232,29 @@ static void merge_earlier(struct goal_context *gc)
 	mem_free(&gc->earlier.v);
 }
 
+/* The check warns of each such log dir. */
+static bool keeps_full_dir(const struct goal_context *gc)
+{
+	for (size_t i = 0; i < gc->cl->n_brokers; i++) {
+		const struct broker *br = gc->cl->brokers[i];
+
+		if (!br->up || !br->disks || !goal_balances_disks_of(gc->goal, br->id))
+			continue;
+		for (size_t d = 0; d < br->disks->n_dirs; d++) {
+			struct volume vo = plan_volume(gc->fa, br->id, &br->disks->dirs[d]);
+
+			if (!br->disks->dirs[d].error && vo.total > 0 && vo.used > vo.limit)
+				return true;
+		}
+	}
+	return false;
+}
+
 static void report_no_entries(struct goal_context *gc)
 {
 	struct plan *plan = gc->plan;
-	bool has_warning =
-		plan_has_finding(plan, SEVERITY_WARNING) || may_leave_unlisted(gc->goal, gc->cl);
+	bool has_warning = plan_has_finding(plan, SEVERITY_WARNING) ||
+		may_leave_unlisted(gc->goal, gc->cl) || keeps_full_dir(gc);
 
 	if (gc->earlier.n > 0)
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-added",

@@ -57,7 +57,7 @@ static void leading_init(struct leading *ld, struct placement *pm, enum role rol
 		ld->nodes[i] = placement_share_node(pm, i);
 		stored += pm->nodes[i].is_up && !pm->counts_replicas ? pm->nodes[i].load : 0;
 	}
-	shares_fit_brokers(ld->nodes, pm->n_nodes, stored);
+	shares_fit_brokers(ld->nodes, pm->n_nodes, stored, pm->tolerance);
 	for (const struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		all_bytes += (double)part->bytes;
 	if (!pm->counts_replicas && all_bytes > 0)

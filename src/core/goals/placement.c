@@ -37,6 +37,13 @@ struct part *placement_add_part(
 	return part;
 }
 
+void disk_take_room(struct disk *disk, int64_t bytes)
+{
+	disk->room -= bytes;
+	for (struct disk *next = disk->neighbour; next && next != disk; next = next->neighbour)
+		next->room -= bytes;
+}
+
 static void count(struct placement *pm, const struct replica *re, int sign)
 {
 	const struct part *part = re->part;
@@ -56,7 +63,7 @@ static void count(struct placement *pm, const struct replica *re, int sign)
 	disk->bytes += sign * part->bytes;
 	if (re->node == re->home)
 		return;
-	disk->room -= sign * part->bytes;
+	disk_take_room(disk, sign * part->bytes);
 	pm->budget -= sign * part->bytes;
 }
 

@@ -22,6 +22,7 @@ struct disk {
 	int64_t bytes;    /* with the copies, and without the replicas that leave */
 	int n_replicas;   /* the same */
 	struct share_disks volume;
+	struct disk *neighbour; /* a ring of the disks that share their room; NULL: none does */
 	bool has_limit;
 };
 
@@ -133,6 +134,9 @@ struct replica *placement_add_replica(struct placement *pm, struct part *part, i
 void placement_set_weight(struct placement *pm, struct part *part, int64_t weight);
 /* The wanted replicas of the partitions that aren't fixed. */
 struct replicas placement_select(struct placement *pm, bool (*is_wanted)(const struct replica *));
+
+/* Also takes it from the disks that share their room. Negative bytes give it back. */
+void disk_take_room(struct disk *disk, int64_t bytes);
 
 /* These keep loads, counts and room up to date, and check no rule. */
 void placement_put(struct placement *pm, struct replica *re, struct spot to);

@@ -127,18 +127,43 @@ static double net_rate(const struct disk_dir *dir, const struct rise *rise)
 	return most(rise_net_rate(rise), rise_after(rise, time) / written_in(1, time));
 }
 
-static void forecast_dir(struct disk_dir *dir, struct dir_future *future)
+static double net_growth(const struct disk_dir *dir, const struct dir_future *future)
+{
+	double per_s = 0;
+
+	for (size_t i = 0; i < future->n; i++)
+		per_s += net_rate(dir, &future->v[i]);
+	return per_s;
+}
+
+/* `volume` is the future of all log dirs that share its space. */
+static void forecast_dir(struct disk_dir *dir, struct dir_future *volume)
 {
 	int64_t room = disk_dir_space(dir).usable;
+	double written = written_in(dir->volume_written_per_s, (dur_ms)2 * FILLING_MS);
 
-	dir->may_fill =
-		room >= 0 && written_in(dir->written_per_s, (dur_ms)2 * FILLING_MS) > (double)room;
+	dir->may_fill = room >= 0 && written > (double)room;
 	dir->until_full = -1;
-	if (room >= 0 && !future->lacks_limits)
-		dir->until_full = time_to_take(future, (double)room, (dur_ms)YEARS_MS);
-	dir->growth_per_s = 0;
-	for (size_t i = 0; i < future->n; i++)
-		dir->growth_per_s += net_rate(dir, &future->v[i]);
+	if (room >= 0 && !volume->lacks_limits)
+		dir->until_full = time_to_take(volume, (double)room, (dur_ms)YEARS_MS);
+	dir->volume_growth_per_s = net_growth(dir, volume);
+}
+
+/* The caller frees the rises. */
+static struct dir_future future_of_volume(
+	const struct disks *ds, const struct disk_dir *dir, const struct dir_future *futures)
+{
+	struct dir_future volume = { 0 };
+
+	for (size_t d = 0; d < ds->n_dirs; d++) {
+		if (!disk_dirs_share_space(dir, &ds->dirs[d]))
+			continue;
+		for (size_t i = 0; i < futures[d].n; i++)
+			add_rise(&volume, futures[d].v[i]);
+		volume.to_copy += futures[d].to_copy;
+		volume.lacks_limits |= futures[d].lacks_limits;
+	}
+	return volume;
 }
 
 /* ---- the alarm ---- */
@@ -152,7 +177,7 @@ int64_t dir_leaving_bytes(
 	for (size_t i = 0; i < ds->n_replicas; i++) {
 		const struct disk_replica *re = &ds->replicas[i];
 
-		if (&ds->dirs[re->dir] != dir || re->is_future)
+		if (!disk_dirs_share_space(&ds->dirs[re->dir], dir) || re->is_future)
 			continue;
 		const struct partition *pt = cluster_partition_find(cl, re->topic, re->partition);
 		bool is_removed = pt && ids_has(partition_removing(pt), pt->n_removing, br->id);
@@ -225,7 +250,7 @@ static void judge_samples(
 	dur_ms times[FUTURES];
 
 	for (size_t i = 0; i < ds->n_growing; i++)
-		if (&ds->dirs[ds->replicas[ds->growing[i].at].dir] == dir &&
+		if (disk_dirs_share_space(&ds->dirs[ds->replicas[ds->growing[i].at].dir], dir) &&
 			!ds->growing[i].is_copy)
 			add_samples(futures, &log, &ds->growing[i]);
 	for (int i = 0; i < FUTURES; i++)
@@ -246,7 +271,7 @@ static void judge_dir(const struct cluster *cl, const struct broker *br, struct 
 	const struct dir_future *future)
 {
 	double usable = (double)disk_dir_space(dir).usable, room = usable - future->to_copy;
-	bool is_short = room < written_in(dir->written_per_s, DIR_ALARM_HORIZON_MS);
+	bool is_short = room < written_in(dir->volume_written_per_s, DIR_ALARM_HORIZON_MS);
 
 	dir->filler = NULL;
 	if (usable < 0 || (!is_short && dir->last_alarm.by_time == DIR_FINE)) {
@@ -273,6 +298,12 @@ static void begin_dirs(const struct disks *ds)
 
 		dir->written_per_s += most((double)ds->growing[i].per_s, 0);
 	}
+	for (struct disk_dir *dir = ds->dirs; dir < ds->dirs + ds->n_dirs; dir++) {
+		dir->volume_written_per_s = 0;
+		for (size_t i = 0; i < ds->n_dirs; i++)
+			if (disk_dirs_share_space(dir, &ds->dirs[i]))
+				dir->volume_written_per_s += ds->dirs[i].written_per_s;
+	}
 }
 
 void forecast_dirs(const struct cluster *cl, const struct broker *br)
@@ -295,9 +326,17 @@ void forecast_dirs(const struct cluster *cl, const struct broker *br)
 			add_written(&futures[log.re->dir], &log);
 	}
 	for (size_t i = 0; i < ds->n_dirs; i++) {
-		forecast_dir(&ds->dirs[i], &futures[i]);
-		judge_dir(cl, br, &ds->dirs[i], &futures[i]);
-		mem_free(&futures[i].v);
+		struct disk_dir *dir = &ds->dirs[i];
+		struct dir_future volume = future_of_volume(ds, dir, futures);
+
+		forecast_dir(dir, &volume);
+		dir->growth_per_s = dir->volume_growth_per_s;
+		if (volume.n > futures[i].n)
+			dir->growth_per_s = net_growth(dir, &futures[i]);
+		judge_dir(cl, br, dir, &volume);
+		mem_free(&volume.v);
 	}
+	for (size_t i = 0; i < ds->n_dirs; i++)
+		mem_free(&futures[i].v);
 	mem_free(&futures);
 }

@@ -136,13 +136,13 @@ bool dir_fills_within_horizon(const struct disk_dir *dir, double per_s)
 
 bool dir_is_short(const struct disk_dir *dir)
 {
-	return dir_fills_within_horizon(dir, dir->written_per_s);
+	return dir_fills_within_horizon(dir, dir->volume_written_per_s);
 }
 
 static bool may_fill_soon(const struct disk_dir *dir)
 {
 	if (dir->until_full < 0)
-		return dir_fills_within_horizon(dir, dir->growth_per_s);
+		return dir_fills_within_horizon(dir, dir->volume_growth_per_s);
 	return dir->may_fill && dir->until_full <= DIR_ALARM_HORIZON_MS;
 }
 

@@ -114,6 +114,22 @@ struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const str
 	return vo;
 }
 
+static int volume_of(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir)
+{
+	return disk_volume_of(
+		dir, dir_size_of(fa->settings.sizes, fa->settings.n_sizes, broker, dir->path));
+}
+
+bool plan_dirs_share_space(const struct plan_facts *fa, int32_t broker, const struct disk_dir *a,
+	const struct disk_dir *b)
+{
+	if (a == b)
+		return true;
+	if (a->volume == 0 || a->volume != b->volume)
+		return false;
+	return volume_of(fa, broker, a) != 0 && volume_of(fa, broker, b) != 0;
+}
+
 int64_t plan_partition_bytes(
 	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
 {

@@ -115,6 +115,13 @@ bool goal_is_balance(enum goal_kind kind)
 	return goal_balances_brokers(kind) || kind == GOAL_BALANCE_DIRS;
 }
 
+bool goal_balances_disks_of(const struct goal *goal, int32_t broker)
+{
+	if (goal->kind == GOAL_BALANCE_DIRS)
+		return goal_names(goal, broker);
+	return goal->kind == GOAL_REBALANCE || goal->kind == GOAL_ADD;
+}
+
 bool goal_relieves(const struct goal *goal)
 {
 	return goal_drains_brokers(goal->kind) || goal->kind == GOAL_DEMOTE || goal->dir;

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/minmax.h"
+#include "core/reassign/measures.h"
 
 enum { HALVINGS = 60 }; /* enough for the precision of a double */
 
@@ -29,14 +30,41 @@ struct shares {
 /* ---- disks ---- */
 
 struct share_disks share_disks_of_dir(
-	const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir)
+	const struct plan_facts *fa, const struct broker *br, const struct disk_dir *dir)
 {
-	struct volume vo = plan_volume(fa, broker, dir);
+	const struct disks *ds = br->disks;
+	struct volume vo = plan_volume(fa, br->id, dir);
+	int64_t logs = dir->size_bytes;
+	int64_t n_sharing = 1;
 
 	if (dir->error || vo.total <= 0 || dir->size_bytes < 0)
 		return (struct share_disks){ .size = -1 };
-	return (struct share_disks){ .size = vo.total,
-		.foreign = MAX(vo.used, dir->size_bytes) - dir->size_bytes };
+	for (const struct disk_dir *other = ds->dirs; other < ds->dirs + ds->n_dirs; other++)
+		if (other != dir && plan_dirs_share_space(fa, br->id, dir, other)) {
+			logs = disk_bytes_plus(logs, other->size_bytes);
+			n_sharing++;
+		}
+	int64_t size = MAX(vo.total / n_sharing, 1);
+
+	return (struct share_disks){ .size = size,
+		.foreign = (MAX(vo.used, logs) - logs) / n_sharing,
+		.limit = vo.limit / n_sharing,
+		.least_size = size,
+		.most_size = vo.total };
+}
+
+/* The log dir is empty, and the broker has another one that counts and reports the same size. */
+static bool may_repeat_volume(const struct disks *ds, const struct disk_dir *dir)
+{
+	if (dir->size_bytes > 0 || dir->total_bytes <= 0)
+		return false;
+	for (const struct disk_dir *other = ds->dirs; other < ds->dirs + ds->n_dirs; other++) {
+		bool counts = other->size_bytes > 0 || other < dir;
+
+		if (counts && other->total_bytes == dir->total_bytes)
+			return true;
+	}
+	return false;
 }
 
 struct share_disks share_disks_of_broker(const struct plan_facts *fa, const struct broker *br)
@@ -47,13 +75,18 @@ struct share_disks share_disks_of_broker(const struct plan_facts *fa, const stru
 	if (!br->disks || br->disks->n_dirs == 0)
 		return unknown;
 	for (size_t i = 0; i < br->disks->n_dirs; i++) {
-		struct share_disks one = share_disks_of_dir(fa, br->id, &br->disks->dirs[i]);
+		const struct disk_dir *dir = &br->disks->dirs[i];
+		struct share_disks one = share_disks_of_dir(fa, br, dir);
 
 		if (one.size < 0)
 			return unknown;
 		sum.size = disk_bytes_plus(sum.size, one.size);
 		sum.foreign = disk_bytes_plus(sum.foreign, one.foreign);
+		sum.limit = disk_bytes_plus(sum.limit, one.limit);
+		if (!may_repeat_volume(br->disks, dir))
+			sum.least_size = disk_bytes_plus(sum.least_size, one.size);
 	}
+	sum.most_size = sum.size;
 	return sum;
 }
 
@@ -65,10 +98,41 @@ static bool has_unequal_disks(const struct share_node *nodes, int n)
 	for (const struct share_node *node = nodes; node < nodes + n; node++) {
 		if (!node->takes_part)
 			continue;
-		smallest = MIN(smallest, node->disks.size);
-		largest = MAX(largest, node->disks.size);
+		smallest = MIN(smallest, node->disks.most_size);
+		largest = MAX(largest, node->disks.least_size);
 	}
 	return smallest > 0 && (double)largest >= (double)smallest * EQUAL_SIZES;
+}
+
+static double bytes_at_limit(const struct share_node *node)
+{
+	return MAX((double)node->disks.limit - (double)node->disks.foreign, 0);
+}
+
+/* An equal share is above the limit of a node, although the nodes have room for the bytes. */
+static bool equal_shares_overfill(const struct share_node *nodes, int n, int64_t bytes)
+{
+	double least = (double)INT64_MAX;
+	double sum = 0;
+	int n_members = 0;
+
+	for (const struct share_node *node = nodes; node < nodes + n; node++) {
+		if (!node->takes_part)
+			continue;
+		if (node->disks.size <= 0)
+			return false;
+		least = MIN(least, bytes_at_limit(node));
+		sum += bytes_at_limit(node);
+		n_members++;
+	}
+	return least * n_members < (double)bytes && sum >= (double)bytes;
+}
+
+static bool disks_decide(const struct share_node *nodes, int n, int64_t bytes)
+{
+	if (bytes <= 0)
+		return false;
+	return has_unequal_disks(nodes, n) || equal_shares_overfill(nodes, n, bytes);
 }
 
 static double fill_of(const struct share_node *node, int64_t stored)
@@ -115,20 +179,26 @@ static void make_equal(struct share_node *nodes, int n)
 	}
 }
 
-void shares_fit_brokers(struct share_node *nodes, int n, int64_t bytes)
+void shares_fit_brokers(struct share_node *nodes, int n, int64_t bytes, int tolerance)
 {
 	make_equal(nodes, n);
-	if (bytes <= 0 || !has_unequal_disks(nodes, n))
+	if (!disks_decide(nodes, n, bytes))
 		return;
-	double fill = MAX(HALF_FULL, common_fill(nodes, n, bytes));
+	double least_fill = common_fill(nodes, n, bytes);
+	double fill = HALF_FULL;
+	double margin = measure_margin(MEASURE_BYTES, tolerance);
 	double *shares = mem_array((size_t)n, sizeof(*shares));
 	double largest = 0;
 
 	for (const struct share_node *node = nodes; node < nodes + n; node++)
 		if (node->takes_part)
 			fill = MAX(fill, fill_of(node, node->stored));
-	for (struct share_node *node = nodes; node < nodes + n; node++)
-		node->most = MIN(bytes_at(node, fill) / (double)bytes, 1);
+	for (struct share_node *node = nodes; node < nodes + n; node++) {
+		double most = MIN(bytes_at(node, fill), bytes_at_limit(node) / (1 + margin));
+
+		most = MAX(most, bytes_at(node, least_fill));
+		node->most = MIN(most / (double)bytes, 1);
+	}
 	shares_divide_evenly(nodes, n, bytes, shares);
 	for (int i = 0; i < n; i++)
 		largest = MAX(largest, shares[i]);
@@ -140,7 +210,7 @@ void shares_fit_brokers(struct share_node *nodes, int n, int64_t bytes)
 void shares_fit_dirs(struct share_node *nodes, int n, int64_t bytes)
 {
 	make_equal(nodes, n);
-	if (bytes <= 0 || !has_unequal_disks(nodes, n))
+	if (!disks_decide(nodes, n, bytes))
 		return;
 	double fill = common_fill(nodes, n, bytes);
 

@@ -77,7 +77,7 @@ static bool shows_dirs(const struct plan *plan, const struct forecast_broker *br
 		if (plan->goal.v[i].dir && plan->goal.v[i].brokers.v[0] == br->id)
 			return true;
 	for (size_t i = 0; i < br->n_dirs; i++)
-		has_change |= br->dirs[i].final != br->dirs[i].now;
+		has_change |= br->dirs[i].final_logs != br->dirs[i].logs;
 	return has_change &&
 		forecast_broker_bytes(br, false).known == forecast_broker_bytes(br, true).known;
 }

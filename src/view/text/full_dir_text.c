@@ -42,24 +42,13 @@ const char *dir_retention_text(const struct cluster *cl, const struct broker *br
 
 /* ---- space ---- */
 
-/* Kafka doesn't name the disk of a log dir. Writes go on between the figures of two log dirs. */
-static bool shares_disk(const struct disk_dir *a, const struct disk_dir *b)
-{
-	bool are_reported = a->total_bytes > 0 && a->usable_bytes >= 0 && b->usable_bytes >= 0;
-
-	if (a == b)
-		return true;
-	return are_reported && disk_dir_space(a).total == a->total_bytes &&
-		a->total_bytes == b->total_bytes && llabs(a->usable_bytes - b->usable_bytes) < MIB;
-}
-
 static int64_t bytes_of_logs(const struct full_dir *fd)
 {
 	const struct disks *ds = fd->br->disks;
 	int64_t bytes = 0;
 
 	for (size_t i = 0; i < ds->n_dirs; i++)
-		if (shares_disk(fd->dir, &ds->dirs[i]))
+		if (disk_dirs_share_space(fd->dir, &ds->dirs[i]))
 			bytes = disk_bytes_plus(bytes, ds->dirs[i].size_bytes);
 	return bytes;
 }
@@ -74,15 +63,32 @@ static int64_t room_in(const struct disk_dir *dir)
 	return space.usable - space.total / 100 * (100 - PLAN_FILL_PERCENT);
 }
 
+static bool is_closed(
+	const struct full_dir *fd, const struct broker *br, const struct disk_dir *dir)
+{
+	if (dir->error || dir->is_cordoned || dir_full_level(br, dir))
+		return true;
+	return br == fd->br && disk_dirs_share_space(fd->dir, dir);
+}
+
+/* Of the open log dirs on one volume, only the first counts. */
+static bool adds_room(
+	const struct full_dir *fd, const struct broker *br, const struct disk_dir *dir)
+{
+	for (const struct disk_dir *other = br->disks->dirs; other < dir; other++)
+		if (disk_dirs_share_space(dir, other) && !is_closed(fd, br, other))
+			return false;
+	return !is_closed(fd, br, dir);
+}
+
 static int64_t room_on(const struct full_dir *fd, const struct broker *br)
 {
 	int64_t room = 0;
 
 	for (size_t i = 0; br->up && br->disks && i < br->disks->n_dirs; i++) {
 		const struct disk_dir *dir = &br->disks->dirs[i];
-		bool is_closed = dir->error || dir->is_cordoned || dir_full_level(br, dir);
 
-		if (!is_closed && !(br == fd->br && shares_disk(fd->dir, dir)))
+		if (adds_room(fd, br, dir))
 			room = disk_bytes_plus(room, room_in(dir));
 	}
 	return room;

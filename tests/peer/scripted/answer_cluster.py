@@ -192,11 +192,13 @@ def dirs_with_volumes(request):
     error = request.error()
     if error == errors.CLUSTER_AUTHORIZATION_FAILED:
         return pack("ih", 0, error) + compact_array([]) + b"\0"
-    total = request.cluster.brokers[request.broker].volume_bytes
-    stored = stored_replicas(request, None)
+    broker = request.cluster.brokers[request.broker]
+    total = broker.volume_bytes
+    logs = {path: sum(size for replicas in topics.values() for _, size, _, _ in replicas)
+            for path, topics in stored_replicas(request, None).items()}
     entries = []
     for path, topics in stored_replicas(request, wanted).items():
-        used = sum(size for replicas in stored[path].values() for _, size, _, _ in replicas)
+        used = broker.other_bytes + (sum(logs.values()) if broker.has_one_volume else logs[path])
         listed = [compact_text(name) + compact_array([pack("iqq?b", *one, 0) for one in replicas]) + b"\0"
                   for name, replicas in topics.items() if not error]
         entries.append(pack("h", error) + compact_text(path) + compact_array(listed)

@@ -45,6 +45,8 @@ class Broker:
     # Each has all replicas, as "current" or "future", or a "share" of them.
     log_dirs: dict[str, str] = default({"/d": "current"})
     volume_bytes: int = 2**40  # of each log dir. The broker reports it only with {apis: {dirs: [0, 4]}}
+    has_one_volume: bool = False  # all its log dirs share it
+    other_bytes: int = 0  # of other files on each volume
     settings: dict[str, Setting] = default({})
     sees: dict = default({})  # a patch of the cluster, only for the answers of this broker
     lag: float = 0  # seconds until its cache has a change, counted from the next request to any broker

@@ -26,6 +26,7 @@ static int64_t volume, segment, kept; /* the last two in records; `kept` 0: all 
 
 static int64_t other_volume, copied; /* of a second log dir, to which partition 0 moves */
 static dur_ms round_trip;
+static bool splits_volume; /* partition 0 is in a second log dir on the same volume */
 
 static void report_sizes(void)
 {
@@ -41,9 +42,16 @@ static void report_sizes(void)
 			disks_add_dir(
 				ev->u.disks, "/d", 0, volume, volume < 0 ? -1 : volume - used),
 			"orders");
-		for (int i = 0; i < FLOW_PARTITIONS; i++)
+		for (int i = splits_volume; i < FLOW_PARTITIONS; i++)
 			disks_add_replica(
 				ev->u.disks, i, false, (fl->end[i] - fl->start[i]) * RECORD, 0);
+		if (splits_volume) {
+			int dir = disks_add_dir(ev->u.disks, "/e", 0, volume, volume - used);
+
+			disks_add_topic(ev->u.disks, dir, "orders");
+			disks_add_replica(
+				ev->u.disks, 0, false, (fl->end[0] - fl->start[0]) * RECORD, 0);
+		}
 		if (other_volume > 0) {
 			int dir = disks_add_dir(
 				ev->u.disks, "/e", 0, other_volume, other_volume - copied);
@@ -90,6 +98,7 @@ static int set_up(void **unused)
 	fl->need.n_topics = 1;
 	volume = 3000 * MB;
 	kept = other_volume = copied = round_trip = 0;
+	splits_volume = false;
 	configure(300, "");
 	return 0;
 }
@@ -245,6 +254,15 @@ static void a_disk_fills_at_the_rate_of_all_its_replicas(void **unused)
 	watch(100);
 	assert_near(until_full() / 1000, 9900);
 	assert_true(dir_is_filling(cl->brokers[0], cl->brokers[0]->disks->dirs));
+}
+
+static void log_dirs_on_one_volume_fill_it_together(void **unused)
+{
+	splits_volume = true;
+	watch(100);
+	assert_near(until_full() / 1000, 9900);
+	assert_near(cl->brokers[0]->disks->dirs[1].until_full / 1000, 9900);
+	assert_near(cl->brokers[0]->disks->dirs[1].growth_per_s, 100000);
 }
 
 static void a_disk_needs_a_size(void **unused)
@@ -522,6 +540,7 @@ UNIT_MAIN()
 		TEST(a_copy_that_ends_while_a_report_travels_is_no_write),
 		TEST(bytes_are_estimated_if_each_sample_hides_a_deletion),
 		TEST(a_disk_fills_at_the_rate_of_all_its_replicas),
+		TEST(log_dirs_on_one_volume_fill_it_together),
 		TEST(a_disk_needs_a_size),
 		TEST(a_disk_that_grows_until_retention_sets_in_does_not_fill),
 		TEST(a_segment_can_fill_a_disk_despite_retention),

@@ -733,6 +733,39 @@ static void continuing_never_fills_a_log_dir_to_95_percent(void **state)
 	}
 }
 
+/* Two copies of 1 % each go to the log dirs of broker 3, whose volumes are 93 % full. */
+static size_t count_started_copies(bool has_one_volume)
+{
+	struct run_settings settings = { .plan.fill_percent = 94 };
+
+	fixture_plan_dirs(fp, 2, 100000);
+	fixture_plan_topic(fp, "filler", "3/d1 3/d2", 93500);
+	fixture_plan_apply(fp);
+	struct disks *ds = cluster_broker_find(facts.cl, 3)->disks;
+
+	ds->dirs[0].volume = ds->dirs[1].volume = has_one_volume;
+	entry(0, 1, 3, "/d1");
+	entry(2, 1, 3, "/d2");
+	run = run_new(plan, facts.cl, &settings, facts.now);
+	driver = driver_new(run);
+	set_time();
+	struct command *cm = driver_step(driver, &facts);
+	size_t n = cm ? cm->n_items : 0;
+
+	command_free(&cm);
+	return n;
+}
+
+static void copies_into_one_volume_count_together(void **state)
+{
+	assert_int_equal(count_started_copies(true), 1);
+}
+
+static void copies_into_separate_disks_count_apart(void **state)
+{
+	assert_int_equal(count_started_copies(false), 2);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static void a_partition_fails_if_its_target_reports_an_old_copy_later(void **state)
@@ -952,6 +985,8 @@ UNIT_MAIN()
 		TEST(continuing_without_a_broker_keeps_the_fill_limit),
 		TEST(continuing_accepts_only_the_partitions_that_are_under_replicated_now),
 		TEST(continuing_never_fills_a_log_dir_to_95_percent),
+		TEST(copies_into_one_volume_count_together),
+		TEST(copies_into_separate_disks_count_apart),
 		TEST(a_partition_fails_if_its_target_reports_an_old_copy_later),
 		TEST(an_old_copy_that_the_check_accepted_stops_no_partition),
 		TEST(a_cancel_that_stops_producers_says_so),

@@ -19,7 +19,7 @@ static void use_racks(const char *racks)
 		nodes[i] = (struct share_node){
 			.rack = racks[i] - '0', .takes_part = true, .disks = { .size = -1 }
 		};
-	shares_fit_brokers(nodes, n_nodes, 0);
+	shares_fit_brokers(nodes, n_nodes, 0, GOAL_TOLERANCE);
 }
 
 static const char *rounded(const double *shares)
@@ -54,7 +54,9 @@ static const char *divided_evenly(int64_t total)
 
 static void use_disk(int node, int64_t size, int64_t stored)
 {
-	nodes[node].disks.size = size;
+	nodes[node].disks = (struct share_disks){
+		.size = size, .limit = size * 85 / 100, .least_size = size, .most_size = size
+	};
 	nodes[node].stored = stored;
 }
 
@@ -84,10 +86,36 @@ CLAIM(a_share_stops_where_a_small_disk_would_be_the_fullest)
 	use_racks("01");
 	use_disk(0, 1000, 600);
 	use_disk(1, 4000, 1000);
-	shares_fit_brokers(nodes, n_nodes, 1600);
+	shares_fit_brokers(nodes, n_nodes, 1600, GOAL_TOLERANCE);
 	assert_string_equal(divided_evenly(1600), "600 1000");
 	assert_true(nodes[0].is_stopped);
 	assert_false(nodes[1].is_stopped);
+}
+
+CLAIM(no_share_is_above_the_limit_while_other_brokers_have_room)
+{
+	use_racks("01");
+	use_disk(0, 1000, 960);
+	use_disk(1, 4000, 960);
+	shares_fit_brokers(nodes, n_nodes, 1920, 0);
+	assert_string_equal(divided_evenly(1920), "850 1070");
+	shares_fit_brokers(nodes, n_nodes, 1920, GOAL_TOLERANCE);
+	assert_string_equal(divided_evenly(1920), "810 1110");
+	shares_fit_brokers(nodes, n_nodes, 4500, GOAL_TOLERANCE);
+	assert_string_equal(divided_evenly(4500), "900 3600");
+}
+
+CLAIM(other_files_change_the_shares_of_equal_disks_only_at_the_limit)
+{
+	use_racks("01");
+	use_disk(0, 1000, 300);
+	use_disk(1, 1000, 300);
+	nodes[0].disks.foreign = 500;
+	shares_fit_brokers(nodes, n_nodes, 600, 0);
+	assert_string_equal(divided_evenly(600), "300 300");
+	nodes[0].disks.foreign = 650;
+	shares_fit_brokers(nodes, n_nodes, 600, 0);
+	assert_string_equal(divided_evenly(600), "200 400");
 }
 
 CLAIM(the_rack_mate_of_a_small_disk_takes_the_rest_of_its_rack)
@@ -96,7 +124,7 @@ CLAIM(the_rack_mate_of_a_small_disk_takes_the_rest_of_its_rack)
 	for (int i = 0; i < 3; i++)
 		use_disk(i, 4000, 1000);
 	use_disk(3, 600, 0);
-	shares_fit_brokers(nodes, n_nodes, 3000);
+	shares_fit_brokers(nodes, n_nodes, 3000, GOAL_TOLERANCE);
 	assert_string_equal(divided(1000, (int[]){ 0, 1, 2 }, 3, true), "700 1000 1000 300");
 }
 
@@ -105,7 +133,7 @@ CLAIM(a_small_disk_has_an_equal_share_until_it_is_half_full)
 	use_racks("01");
 	use_disk(0, 1000, 0);
 	use_disk(1, 4000, 900);
-	shares_fit_brokers(nodes, n_nodes, 900);
+	shares_fit_brokers(nodes, n_nodes, 900, GOAL_TOLERANCE);
 	assert_string_equal(divided_evenly(900), "450 450");
 	assert_false(nodes[0].is_stopped);
 }
@@ -159,6 +187,8 @@ UNIT_MAIN()
 		WORLD_TEST(outside_a_balance_only_new_replicas_are_free),
 		WORLD_TEST(a_node_that_takes_no_part_keeps_its_replica),
 		WORLD_TEST(a_share_stops_where_a_small_disk_would_be_the_fullest),
+		WORLD_TEST(no_share_is_above_the_limit_while_other_brokers_have_room),
+		WORLD_TEST(other_files_change_the_shares_of_equal_disks_only_at_the_limit),
 		WORLD_TEST(the_rack_mate_of_a_small_disk_takes_the_rest_of_its_rack),
 		WORLD_TEST(a_small_disk_has_an_equal_share_until_it_is_half_full),
 		WORLD_TEST(log_dirs_get_equally_full_unless_their_sizes_are_close),

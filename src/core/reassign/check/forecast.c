@@ -110,6 +110,7 @@ static void add_dirs(struct forecast_broker *out, const struct plan_check *ck,
 			.final = is_known ? uses[d].final : -1,
 			.total = uses[d].volume.total,
 			.logs = dir->error ? -1 : dir->size_bytes,
+			.final_logs = is_known ? uses[d].final_logs : -1,
 		};
 	}
 	mem_free(&uses);
@@ -721,7 +722,7 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 		count_leaders(&fc, ck, ck->fa->cl->topics[i]);
 	for (struct forecast_broker *br = fc.brokers; br < fc.brokers + fc.n_brokers; br++)
 		br->is_affected |= br->leaders_now != br->leaders_final;
-	if (knows_layout(ck))
+	if (knows_layout(ck) && !leaves_full_dirs(ck))
 		fc.even = layout_even_text(ck->layout, ar);
 	return fc;
 }
@@ -758,8 +759,7 @@ struct broker_bytes forecast_broker_bytes(const struct forecast_broker *br, bool
 		if (dir->logs < 0 || (is_after && dir->final < 0))
 			bytes.is_whole = false;
 		else if (is_after)
-			bytes.known = disk_bytes_plus(
-				bytes.known, disk_bytes_plus(dir->final, dir->logs) - dir->now);
+			bytes.known = disk_bytes_plus(bytes.known, dir->final_logs);
 		else
 			bytes.known = disk_bytes_plus(bytes.known, dir->logs);
 	}

@@ -57,15 +57,20 @@ static bool spares_dir(const struct plan_goal *all, int32_t broker, const char *
 
 static void read_dir(struct plan_layout *lay, int node, const struct disk_dir *dir)
 {
+	const struct broker *br = lay->fa->cl->brokers[node];
 	int32_t id = lay->nodes[node].id;
 	struct volume volume = plan_volume(lay->fa, id, dir);
 	bool is_usable = !dir->error && !dir->is_cordoned;
+	int first = 0;
 
+	while (!plan_dirs_share_space(lay->fa, id, dir, &br->disks->dirs[first]))
+		first++;
 	lay->dirs[lay->n_dirs++] = (struct layout_dir){
 		.path = arena_strdup(lay->ar, dir->path),
 		.node = node,
 		.takes_part = is_usable && !spares_dir(&lay->plan->goal, id, dir->path),
-		.disks = share_disks_of_dir(lay->fa, id, dir),
+		.disks = share_disks_of_dir(lay->fa, br, dir),
+		.volume = lay->nodes[node].first_dir + first,
 		.room = volume.limit < 0 ? ALL_BYTES_MAX : volume.limit - MAX(volume.used, 0),
 		.other_bytes = MIN(MAX(dir->size_bytes, 0), ALL_BYTES_MAX),
 	};

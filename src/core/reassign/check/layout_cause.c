@@ -116,16 +116,25 @@ static enum obstacle obstacle_to_sending(
 
 /* ---- replicas ---- */
 
-static int64_t room_in(const struct layout_dir *dir)
+static int64_t room_in(const struct plan_layout *lay, const struct layout_dir *dir)
 {
-	return dir->room - MAX(dir->sums[LAYOUT_AFTER].bytes - dir->sums[LAYOUT_BEFORE].bytes, 0);
+	const struct layout_node *node = &lay->nodes[dir->node];
+	int64_t room = dir->room;
+
+	for (int i = dir->volume; i < node->first_dir + node->n_dirs; i++) {
+		const struct dir_sums *sums = lay->dirs[i].sums;
+
+		if (lay->dirs[i].volume == dir->volume)
+			room -= MAX(sums[LAYOUT_AFTER].bytes - sums[LAYOUT_BEFORE].bytes, 0);
+	}
+	return room;
 }
 
 static bool has_room(const struct plan_layout *lay, const struct layout_node *node, int64_t bytes)
 {
 	bytes += node->sums[LAYOUT_AFTER].unplaced.bytes / MAX(node->n_dirs, 1);
 	for (int i = node->first_dir; i < node->first_dir + node->n_dirs; i++)
-		if (lay->dirs[i].takes_part && room_in(&lay->dirs[i]) >= bytes)
+		if (lay->dirs[i].takes_part && room_in(lay, &lay->dirs[i]) >= bytes)
 			return true;
 	return node->n_dirs == 0;
 }
@@ -160,7 +169,7 @@ static enum obstacle obstacle_to_copy(
 			return NO_HELP;
 		if (overshoots(se, part, from, to))
 			return OBSTACLE_TOO_LARGE;
-		return room_in(&lay->dirs[to]) < part->bytes ? OBSTACLE_FULL : OBSTACLE_NONE;
+		return room_in(lay, &lay->dirs[to]) < part->bytes ? OBSTACLE_FULL : OBSTACLE_NONE;
 	}
 	if (replica_on(list, to))
 		return NO_HELP;

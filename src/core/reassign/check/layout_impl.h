@@ -54,6 +54,7 @@ struct layout_dir {
 	int node;
 	bool takes_part;
 	struct share_disks disks;
+	int volume;          /* the first log dir that shares its space; an index like `dir` */
 	int64_t room;        /* below the fill limit, now */
 	int64_t other_bytes; /* of logs that belong to no assignment */
 	struct dir_sums sums[LAYOUT_SIDES];

@@ -592,7 +592,7 @@ static void fit_disks(struct plan_layout *lay)
 		for (int i = 0; i < lay->n_nodes; i++)
 			if (lay->members[side][i].takes_part)
 				bytes += lay->nodes[i].sums[side].load.bytes;
-		shares_fit_brokers(lay->members[side], lay->n_nodes, bytes);
+		shares_fit_brokers(lay->members[side], lay->n_nodes, bytes, tolerance_of(lay));
 	}
 }
 

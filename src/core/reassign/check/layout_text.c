@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes what stays uneven: the worst case, its cause, and what would help. */
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "base/str.h"
 #include "layout_impl.h"
 
@@ -397,6 +398,20 @@ static void put_uneven(struct strbuf *out, const struct plan_layout *lay,
 
 /* ---- the other remarks ---- */
 
+/* Their size costs these disks more room than other files do. */
+static bool is_mainly_small(const struct plan_layout *lay, struct share_disks disks)
+{
+	const struct share_node *members = lay->members[LAYOUT_AFTER];
+
+	for (const struct share_node *other = members; other < members + lay->n_nodes; other++) {
+		int64_t smaller_by = other->disks.size - disks.size;
+
+		if (other->takes_part && smaller_by > MAX(disks.foreign - other->disks.foreign, 0))
+			return true;
+	}
+	return false;
+}
+
 static void put_small_disks(struct strbuf *out, const struct plan_layout *lay, struct arena *ar)
 {
 	const struct share_node *members = lay->members[LAYOUT_AFTER];
@@ -410,10 +425,14 @@ static void put_small_disks(struct strbuf *out, const struct plan_layout *lay, s
 			ids_push(&others, lay->nodes[i].id);
 	}
 	int64_t share = (int64_t)lay->fair_bytes[first];
+	struct share_disks disks = members[first].disks;
 
-	strbuf_printf(out,
-		"The share of broker %d stops at %s, because its disks are smaller (%s).",
-		lay->nodes[first].id, UNITS_BYTES(share), UNITS_BYTES(members[first].disks.size));
+	strbuf_printf(out, "The share of broker %d stops at %s, because ", lay->nodes[first].id,
+		UNITS_BYTES(share));
+	if (is_mainly_small(lay, disks))
+		strbuf_printf(out, "its disks are smaller (%s).", UNITS_BYTES(disks.size));
+	else
+		strbuf_printf(out, "other files take %s of its disks.", UNITS_BYTES(disks.foreign));
 	if (others.n > 0)
 		strbuf_printf(out, " The same applies to broker%s %s.", others.n > 1 ? "s" : "",
 			ids_listed(&others, BROKERS_LISTED, ar));

@@ -217,6 +217,10 @@ void check_whole_defaults(struct report *rp, const struct plan_check *ck);
 void check_entry_goal(struct report *rp, const struct entry_diff *df);
 void check_whole_goal(struct report *rp, const struct plan_check *ck);
 
+/* layout_disks.c: the log dirs that a balance leaves above the fill limit. */
+void check_full_dirs(struct report *rp, const struct plan_check *ck);
+bool leaves_full_dirs(const struct plan_check *ck);
+
 /* plan_check_layout.c */
 bool knows_layout(const struct plan_check *ck);
 void check_layout_rules(struct report *rp, const struct plan_check *ck);
@@ -242,7 +246,8 @@ enum {
 
 struct dir_use {
 	struct volume volume;
-	int64_t peak, final; /* without the logs of unknown size */
+	int64_t peak, final; /* of its volume, without the logs of unknown size */
+	int64_t final_logs;  /* the bytes of its own logs */
 	size_t n_final;      /* logs */
 	bool receives, has_unsized;
 };

@@ -25,6 +25,7 @@ void check_layout_rules(struct report *rp, const struct plan_check *ck)
 	struct layout_verdict verdict = layout_verdict(ck->layout);
 	bool has_own_warning = verdict.is_about_leaders && gathers_leaders(ck);
 
+	check_full_dirs(rp, ck);
 	if (verdict.has[REMARK_UNEVEN] && !has_own_warning)
 		REPORT(rp, uneven_kind(verdict), verdict.broker, NULL, "%s",
 			layout_text(ck->layout, REMARK_UNEVEN, ck->pins, rp->ar));

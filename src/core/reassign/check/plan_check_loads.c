@@ -289,6 +289,37 @@ static void place_any(const struct sizes *any, const struct disks *ds, struct di
 	}
 }
 
+static int64_t added_to(const struct dir_load *dir)
+{
+	return disk_bytes_plus(sum_bytes(dir->bytes_in), dir->pending.bytes_in);
+}
+
+static int64_t after_freeing(int64_t bytes, const struct dir_load *dir)
+{
+	int64_t freed = disk_bytes_plus(sum_bytes(dir->bytes_out), dir->pending.bytes_out);
+
+	return bytes > freed ? bytes - freed : 0;
+}
+
+/* Log dirs that share a volume fill it together. */
+static void sum_volume(struct dir_use *use, const struct plan_facts *fa, const struct broker *br,
+	const struct disk_dir *dir, const struct dir_load *dirs)
+{
+	const struct disks *ds = br->disks;
+
+	use->volume = plan_volume(fa, br->id, dir);
+	use->peak = disk_bytes_plus(0, use->volume.used);
+	for (size_t d = 0; d < ds->n_dirs; d++)
+		if (plan_dirs_share_space(fa, br->id, dir, &ds->dirs[d])) {
+			use->peak = disk_bytes_plus(use->peak, added_to(&dirs[d]));
+			use->has_unsized |= dirs[d].n_unsized > 0;
+		}
+	use->final = use->peak;
+	for (size_t d = 0; d < ds->n_dirs; d++)
+		if (plan_dirs_share_space(fa, br->id, dir, &ds->dirs[d]))
+			use->final = after_freeing(use->final, &dirs[d]);
+}
+
 struct dir_use *loads_use(
 	struct plan_loads *loads, const struct plan_facts *fa, const struct broker *br)
 {
@@ -307,17 +338,14 @@ struct dir_use *loads_use(
 	for (size_t d = 0; d < ds->n_dirs; d++) {
 		struct dir_use *use = &uses[d];
 		const struct pending_sums *pending = &dirs[d].pending;
-		int64_t added = disk_bytes_plus(sum_bytes(dirs[d].bytes_in), pending->bytes_in);
-		int64_t freed = disk_bytes_plus(sum_bytes(dirs[d].bytes_out), pending->bytes_out);
+		int64_t most_logs = disk_bytes_plus(added_to(&dirs[d]), ds->dirs[d].size_bytes);
 
-		use->volume = plan_volume(fa, br->id, &ds->dirs[d]);
-		use->peak = disk_bytes_plus(added, use->volume.used);
-		use->final = use->peak > freed ? use->peak - freed : 0;
+		sum_volume(use, fa, br, &ds->dirs[d], dirs);
+		use->final_logs = after_freeing(most_logs, &dirs[d]);
 		use->n_final =
 			remaining(dirs[d].n_in + ds->dirs[d].n_replicas + ds->dirs[d].n_future,
 				dirs[d].n_out + pending->n_out);
 		use->receives = dirs[d].n_in > 0 && !ds->dirs[d].error;
-		use->has_unsized = dirs[d].n_unsized > 0;
 	}
 	mem_free(&dirs);
 	return uses;

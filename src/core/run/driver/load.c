@@ -186,14 +186,26 @@ const char *load_why_fetcher_busy(const struct load *load, const struct run_part
 	return NULL;
 }
 
+/* With the copies into the log dirs that share its volume. */
+static int64_t incoming_to(const struct driver *dr, const struct disk_use *use)
+{
+	const struct plan_facts fa = { .cl = dr->cl, .settings = dr->run->settings.plan };
+	const struct disks *ds = use->br->disks;
+	int64_t bytes = use->bytes;
+
+	for (size_t i = 0; i < ds->n_dirs; i++)
+		if (plan_dirs_share_space(&fa, use->br->id, use->dir, &ds->dirs[i]))
+			bytes = disk_bytes_plus(bytes, use->broker->dirs[i].incoming);
+	return bytes;
+}
+
 const char *load_gate_of_room(struct driver *dr, struct disk_uses uses)
 {
 	const char *gate = NULL;
 
 	for (const struct disk_use *use = uses.v; !gate && use < uses.v + uses.n; use++)
 		if (use->dir)
-			gate = gates_of_dir(dr, use->br->id, use->dir,
-				disk_bytes_plus(use->disk->incoming, use->bytes));
+			gate = gates_of_dir(dr, use->br->id, use->dir, incoming_to(dr, use));
 	return gate;
 }
 
