@@ -33,6 +33,7 @@ struct behaviour {
 	bool keeps_registrations;   /* of stopped brokers */
 	bool empties_isr;           /* the last member leaves the ISR, and may stay eligible */
 	bool has_cordons;           /* log dirs can refuse new replicas, from Kafka 4.3 on */
+	bool has_dead_letters;      /* share groups can write rejected records to a topic (4.4) */
 	bool sets_old_copies_aside; /* a broker neither reuses nor refuses an outdated log */
 	bool ends_moves_early;      /* a move may end while a kept replica is out of sync */
 	bool sorts_removed;         /* a move lists the replicas that it removes by broker id */

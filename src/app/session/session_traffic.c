@@ -124,7 +124,8 @@ static void need_owners(const struct cluster *cl, struct need_list *needs)
 	const char **topics = mem_array(n_dated + 1, sizeof(*topics));
 
 	for (size_t i = 0; i < n_dated; i++)
-		if (dated[i]->config_fact.know == KNOW_UNKNOWN && topic_may_have_owner(dated[i]))
+		if (dated[i]->config_fact.know == KNOW_UNKNOWN &&
+			topic_may_have_owner(cl, dated[i]))
 			topics[n++] = dated[i]->name;
 	need_overrides(needs, topics, n);
 	mem_free(&dated);

@@ -18,7 +18,8 @@ static const struct behaviour by_mode[] = {
 	[MODE_KRAFT] = { "kraft", "Kafka", .is_polled = true, .hides_topics = true,
 		.has_quorum = true, .forwards_changes = true, .deletes_at_once = true,
 		.keeps_registrations = true, .empties_isr = true, .has_cordons = true,
-		.sets_old_copies_aside = true, .ends_moves_early = true, .sorts_removed = true },
+		.sets_old_copies_aside = true, .ends_moves_early = true, .sorts_removed = true,
+		.has_dead_letters = true },
 };
 
 const struct behaviour *behaviour_of(const struct cluster *cl)

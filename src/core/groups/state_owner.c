@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Recognises the topics of Kafka Streams, Kafka Connect, Debezium and MirrorMaker 2. */
+/* Recognises the topics of Kafka Streams, Kafka Connect, Debezium, MirrorMaker 2 and share groups.
+ */
 #include "core/groups/state_owner.h"
 
 #include <string.h>
 
 #include "base/str.h"
 #include "base/typed.h"
+#include "core/cluster/behaviour.h"
 #include "core/cluster/health.h"
 #include "core/configs/configs.h"
 #include "core/pattern/policy.h"
@@ -271,6 +273,22 @@ static struct state_owner debezium_owner(const struct cluster *cl, const struct 
 	return owner.reason ? owner : no_owner;
 }
 
+/* ---- share groups, which write rejected records to a dead-letter topic ---- */
+
+/* Kafka writes such records only to a topic with this setting (TopicConfig). */
+static struct state_owner dead_letter_owner(const struct cluster *cl, const struct topic *tp)
+{
+	const char *value = override_of(cl, tp, "errors.deadletterqueue.group.enable");
+
+	if (!value || !typed_is(value, strlen(value), "true"))
+		return no_owner;
+	return (struct state_owner){ .name = "A share group",
+		.reason = "errors.deadletterqueue.group.enable makes this a dead-letter topic",
+		.harm = "loses what its consumers have rejected. Without the topic, Kafka drops "
+			"each further rejected record",
+		.label = "dead letters" };
+}
+
 /* ---- programs with fixed names ---- */
 
 static bool is_checkpoint_topic(const char *topic)
@@ -301,8 +319,10 @@ static struct state_owner owner_by_name(const char *topic)
 struct state_owner state_owner_of(
 	const struct cluster *cl, const struct topic *tp, struct arena *ar)
 {
-	struct state_owner owner = streams_owner(cl, tp, ar);
+	struct state_owner owner = dead_letter_owner(cl, tp);
 
+	if (!owner.name)
+		owner = streams_owner(cl, tp, ar);
 	if (!owner.name)
 		owner = owner_by_name(tp->name);
 	if (!owner.name)
@@ -317,7 +337,12 @@ bool name_suggests_state(const char *topic)
 	return has_streams_suffix(topic) || role_of(topic).at != NULL;
 }
 
-bool topic_may_have_owner(const struct topic *tp)
+bool topic_may_have_owner(const struct cluster *cl, const struct topic *tp)
 {
-	return tp->n_parts == 1 || name_suggests_state(tp->name);
+	if (tp->n_parts == 1 || name_suggests_state(tp->name))
+		return true;
+	if (!behaviour_of(cl)->has_dead_letters)
+		return false;
+	/* Without its config, only Kafka's default prefix suggests a dead-letter topic. */
+	return tp->config_fact.know != KNOW_UNREADABLE || str_starts(tp->name, "dlq.");
 }

@@ -71,9 +71,9 @@ struct value activity_has_no_group(const struct item *it)
 }
 
 /* Only the config shows whether such a topic is a program's state. */
-static bool awaits_config(const struct topic *tp)
+static bool awaits_config(const struct cluster *cl, const struct topic *tp)
 {
-	return !fact_is_known(&tp->config_fact) && topic_may_have_owner(tp);
+	return !fact_is_known(&tp->config_fact) && topic_may_have_owner(cl, tp);
 }
 
 struct value activity_get_age(const struct item *it)
@@ -86,5 +86,5 @@ struct value activity_get_age(const struct item *it)
 		return value_unknown();
 	if (state_owner_of(it->cl, it->tp, it->ar).name)
 		return value_none(true);
-	return value_if(!awaits_config(it->tp), VALUE_NUMBER, activity.newest.age);
+	return value_if(!awaits_config(it->cl, it->tp), VALUE_NUMBER, activity.newest.age);
 }
