@@ -32,6 +32,7 @@ fails_with()
 
 ok 'a test whose checks hold passes' passes 'ok one true' 'is two a a' done_testing
 is '... and the last line counts its checks' "$(tail -n 1 "$scratch/out")" '2 passed, 0 failed'
+KAFOPS=/bin/true ok 'KAFOPS names the program to test' passes 'is one "$KAFOPS" /bin/true' done_testing
 ok 'a failed check fails the test' fails_with 'failed: one' 'ok one false' 'ok two true' done_testing
 ok 'a test that ends early fails' fails_with 'ended before done_testing' 'ok one true' 'exit 0'
 ok 'a test without a check fails' fails_with 'no check ran' done_testing
