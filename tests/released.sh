@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# What earlier releases wrote and took still works: their files and names are in tests/released.
+# The files that earlier releases wrote still open. They are in tests/released.
 . "$(dirname "$0")/tui/lib.sh"
 
 released=$top_srcdir/tests/released
@@ -65,13 +65,11 @@ ok '... where a broker is down' wait_text '2/3 brokers'
 ok '... and has the sizes' wait_text -E 'orders .* 229 MiB'
 
 # ---- selection ----
-for command in load-marks load-selection; do
-	console_start 120x24 replay deletion.trace --at 5
-	wait_text team.c
-	typed ":$command ~/selection.txt"
-	keys Enter
-	ok ":$command selects the saved topics" wait_text '3 of 3 topics selected'
-done
+console_start 120x24 replay deletion.trace --at 5
+wait_text team.c
+typed ':load-selection ~/selection.txt'
+keys Enter
+ok ':load-selection selects the saved topics' wait_text '3 of 3 topics selected'
 
 # ---- profile ----
 # A port of our own without a listener: kafops info tries to connect there, and is refused.
@@ -107,23 +105,4 @@ s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1], flush=T
 else
 	skip 'kafops info shows each key of a profile, and its line' 'python3 is missing'
 fi
-
-# ---- names ----
-# options_of COMMAND: as its help lists them.
-options_of() { kafops help "$1" | grep -E '^  -' | sed 's/   .*//' | tr ', ' '\n\n' | grep '^-' | sort -u; }
-# The first release listed the options of all commands for the console.
-options() {
-	for page in $(if [ "$1" = console ]; then sed -n 's/^command \([a-z]*\) .*/\1/p' "$released/names"; else echo "$1"; fi); do
-		options_of "$page"
-	done | sort -u
-}
-while read -r _ command rest; do
-	ok "$command has each option that it had" same "$(comm -23 <(tr ' ' '\n' <<<"$rest" | sort -u) <(options "$command"))" ''
-done < <(grep '^command ' "$released/names")
-lost_options() {
-	grep '^command ' "$released/bbf8009b/names" | while read -r _ command rest; do
-		comm -23 <(tr ' ' '\n' <<<"$rest" | sort -u) <(options_of "$command") | sed "s/^/$command /"
-	done
-}
-ok 'each command has the options of release 1.2' same "$(lost_options)" ''
 done_testing

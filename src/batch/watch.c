@@ -87,10 +87,8 @@ int watch_run(struct batch_job *job, const struct envelope *env)
 		return exit_status_of_signal(job->loop.signal);
 	if (wa.error == EPIPE || (wa.error == 0 && job->loop.has_lost_reader))
 		return EXIT_DONE;
-	/* With ZooKeeper, scripts rely on 0. */
 	if (wa.error == 0)
-		return wa.was_stale && behaviour_of(job->cl)->has_quorum ? EXIT_SOME_FAILED
-									 : EXIT_DONE;
+		return wa.was_stale ? EXIT_SOME_FAILED : EXIT_DONE;
 	batch_say(arena_printf(job->ar, "standard output: %s", strerror(wa.error)));
 	return EXIT_FAILED;
 }

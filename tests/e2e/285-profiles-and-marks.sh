@@ -101,12 +101,12 @@ keys U g '*'
 typed 'payments.*'
 wait_text 'Select 2 of'
 keys Enter
-typed ':save-marks ~/set'
+typed ':save-selection ~/set'
 keys Enter
 ok 'the selection is saved' wait_text '2 topics saved to ~/set'
 ok '... names alone, and where from' eval 'grep -qx payments.eu "$scratch/set" && grep -qx "# cluster Zml4dHVyZS1jbHVzdGVyLQ" "$scratch/set" && grep -qx "# profile prod-eu" "$scratch/set"'
 keys U
-typed ':load-marks ~/set'
+typed ':load-selection ~/set'
 keys Enter
 ok 'and loaded' wait_text '2 of 2 topics selected'
 keys 2 q

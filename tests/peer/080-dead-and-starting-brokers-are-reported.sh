@@ -17,10 +17,16 @@ cat "$scratch/pipe" >"$scratch/watch" &
 at_exit "kill $! 2>/dev/null"
 alone moves --watch >"$scratch/pipe" 2>"$scratch/watch.log" &
 poll test -s "$scratch/watch"
+is '--watch ends with 0 if its data is fresh' "$(answer_of .snapshot.complete moves --watch --for 0.2s)" '0 true'
+alone moves --watch --for 5s >"$scratch/limited" 2>/dev/null &
+limited=$!
+poll test -s "$scratch/limited"
 
 state dead
 ok 'the overview calls no dead broker up' wait_text -E 'Brokers +\?/2 +no broker answers'
 ok '--watch reports that its data is stale' poll grep -q 'the data may be old' "$scratch/watch.log"
+wait "$limited"
+is '... and ends with 5 if it is still stale after --for' $? 5
 poll grep -q 'bootstrap server.*closed' "$scratch/console.log"
 is 'brokers that have answered are not suspected of TLS' "$(grep -c TLS "$scratch/console.log")" 0
 

@@ -76,10 +76,9 @@ third=$(run_processes)
 kill -STOP "$third"
 lock=$(echo runs/*/*.json.d/lock)
 cp "$lock" lock.saved
-sed '2s/^2/ /' lock.saved >"$lock" # release 1.2 writes no version
-as bob reassign --resume drain >answer.log 2>&1
-ok 'a dry run refuses to resume a stalled driver of release 1.2' grep -q 'is stalled.*kill -CONT' answer.log
-is '... and so does --execute' "$(steer bob --resume drain) $(grep -c 'is stalled.*kill -CONT' answer.log)" '3 1'
+sed '2s/^2/ /' lock.saved >"$lock"
+is 'a lock without a version is never taken' "$(steer dan --resume drain --timeout 1s) $(run_processes)" "3 $third"
+ok '... and the refusal says what to do' grep -q 'older kafops. End it with kill -KILL' answer.log
 cat lock.saved >"$lock"
 console_start XDG_STATE_HOME="$scratch/cid" --operate --bootstrap-server "$address" "${team[@]}"
 open_run

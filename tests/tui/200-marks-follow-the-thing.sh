@@ -205,7 +205,7 @@ keys P
 # ---- sets of marks ----
 begin_at 5 --cluster prod-eu
 keys :
-typed 'save-marks marks.txt'
+typed 'save-selection marks.txt'
 keys Enter
 ok 'no file is written of no marks' wait_message 'Nothing is selected.'
 keys '*'
@@ -213,7 +213,7 @@ typed 'web.*,mail.*'
 keys Enter
 wait_message '3 topics selected'
 keys :
-typed 'save-marks ~/marks.txt'
+typed 'save-selection ~/marks.txt'
 keys Enter
 ok 'marks are saved' wait_message '3 topics saved to ~/marks.txt'
 ok '... one name a line' grep -qx 'mail.outbound' "$scratch/marks.txt"
@@ -221,12 +221,12 @@ ok '... with the cluster' grep -qx '# cluster 9lkx3AmZTqWkXrJVxXnI8g' "$scratch/
 ok '... and the date' grep -q '^# saved 2026-03-14T03:00:' "$scratch/marks.txt"
 ok 'nothing is left beside it' test "$(find "$scratch" -name 'marks.txt*' | wc -l)" = 1
 keys U :
-typed 'load-marks ~/marks.txt'
+typed 'load-selection ~/marks.txt'
 keys Enter
 ok 'they are loaded again' wait_marks 'mail.outbound web.clicks web.sessions'
 ok '... and counted' wait_message '3 of 3 topics selected'
 keys :
-typed 'save-marks ~/marks.txt'
+typed 'save-selection ~/marks.txt'
 keys Enter
 ok 'a file that is there is asked about' wait_text 'Overwrite it?'
 typed no
@@ -234,7 +234,7 @@ keys Enter
 ok '... and left' wait_message '~/marks.txt is unchanged'
 keys U
 keys g Down Down Space :
-typed 'save-marks ~/marks.txt'
+typed 'save-selection ~/marks.txt'
 keys Enter
 wait_text 'Overwrite it?'
 typed yes
@@ -243,7 +243,7 @@ ok '... or written over' wait_message '1 topic saved to ~/marks.txt'
 ok '... whole' test "$(grep -vc '^#' "$scratch/marks.txt")" = 1
 printf '# cluster ZZZZZZZZ\naudit.log\nno.such\nteam12.gold\n' >"$scratch/other.txt"
 keys U :
-typed 'load-marks ~/other.txt'
+typed 'load-selection ~/other.txt'
 keys Enter
 ok 'a set of another cluster, with names that are gone, says so' \
 	wait_text '2 of 3 topics selected; SAVED ON ANOTHER CLUSTER (ZZZZZZ); 1 not found'
@@ -254,17 +254,17 @@ keys Enter
 ok 'a file without a topic says so' wait_text '~/none.txt names no topic. The selection is unchanged.'
 printf 'audit.log\nno good\n' >"$scratch/bad.txt"
 keys U :
-typed 'load-marks ~/bad.txt'
+typed 'load-selection ~/bad.txt'
 keys Enter
 ok 'a file that is no list says where' wait_text 'line 2, column 1: "no good" can'\''t be a topic'
 ok '... and marks nothing' are_marked ''
 mkfifo "$scratch/pipe"
 keys :
-typed 'load-marks ~/pipe'
+typed 'load-selection ~/pipe'
 keys Enter
 ok 'a pipe is refused and does not hold the screen up' wait_message 'not a regular file'
 keys :
-typed 'load-marks ~/nowhere'
+typed 'load-selection ~/nowhere'
 keys Enter
 ok 'a file that is not there says so' wait_message 'No such file'
 keys q

@@ -205,10 +205,4 @@ keys q 5 '?'
 ok '... and of the moves' screen_has 'plan a reassignment for the selection'
 keys q 1 '?' G
 ok '... and explains no sign that the view lacks' screen_has 'last row'
-
-console_start 160x50 replay "$TRACES/cluster.trace" --at 45 --view deletions
-for names in REPL:REPLICAS run:RUNNING UNKN:UNKNOWN; do
-    keys ":sort ${names%:*}" Enter
-    ok ":sort takes the released heading ${names%:*}" screen_has "by ${names#*:}"
-done
 done_testing

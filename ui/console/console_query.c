@@ -99,36 +99,17 @@ void console_sort_by(struct console *co, int col)
 	screen_requery(sc, session_now(co->ss));
 }
 
-/* The headings of an earlier release, which `:sort` still takes. */
-static const char *current_title(const struct view_type *type, const char *name)
-{
-	static const struct {
-		const struct view_type *type;
-		const char *old, *title;
-	} renamed[] = {
-		{ .type = &deletion_list, .old = "REPL", .title = "REPLICAS" },
-		{ .type = &deletion_list, .old = "RUN", .title = "RUNNING" },
-		{ .type = &deletion_list, .old = "UNKN", .title = "UNKNOWN" },
-	};
-
-	for (size_t i = 0; i < sizeof(renamed) / sizeof(renamed[0]); i++)
-		if (renamed[i].type == type && strcasecmp(renamed[i].old, name) == 0)
-			return renamed[i].title;
-	return name;
-}
-
 /* By the title of a column, or the name it has in files. */
 void console_sort(struct console *co, const char *name)
 {
 	const struct table *tb = screen_table(screens_top(&co->st));
-	const char *title = current_title(screens_top(&co->st)->type, name);
 
 	if (!*name) {
 		co->is_sorting = true;
 		return;
 	}
 	for (size_t i = 0; i < tb->n_cols; i++)
-		if (!strcasecmp(tb->cols[i].title, title) || !strcasecmp(tb->cols[i].name, name)) {
+		if (!strcasecmp(tb->cols[i].title, name) || !strcasecmp(tb->cols[i].name, name)) {
 			console_sort_by(co, (int)i);
 			return;
 		}

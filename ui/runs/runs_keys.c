@@ -81,7 +81,7 @@ static bool can_resume(const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
 	const struct driver_status *status = run_entry_status(entry);
-	/* An older kafops posts no status. */
+	/* The holder may not have posted its status yet. */
 	bool may_wait = !status || status->has_closed_gate;
 
 	return entry->held == HELD_BY_NONE || run_entry_allows_takeover(entry) ||

@@ -14,14 +14,6 @@ static const struct action_row keymap_rows[] = {
 #include "ui/terminal/actions.def"
 };
 
-static const struct {
-	const char *name;
-	enum action id;
-} keymap_old_names[] = {
-#define OLD_NAME(name, id) { name, ACTION_##id },
-#include "ui/terminal/actions.def"
-};
-
 enum { KEYMAP_ROWS = sizeof(keymap_rows) / sizeof(keymap_rows[0]) };
 
 static const struct {
@@ -92,9 +84,6 @@ enum action keymap_by_name(uint64_t where, const char *name)
 	for (size_t i = 0; i < KEYMAP_ROWS; i++)
 		if ((keymap_rows[i].where & where) && *keymap_rows[i].name && !strcmp(keymap_rows[i].name, name))
 			return keymap_rows[i].id;
-	for (size_t i = 0; i < sizeof(keymap_old_names) / sizeof(keymap_old_names[0]); i++)
-		if ((keymap_row(keymap_old_names[i].id)->where & where) && !strcmp(keymap_old_names[i].name, name))
-			return keymap_old_names[i].id;
 	return ACTION_NONE;
 }
 

@@ -104,7 +104,7 @@ struct action_row {
 const struct action_row *keymap_row(enum action a);
 /* ACTION_NONE when the key means nothing there. */
 enum action keymap_find(uint64_t where, int32_t key);
-/* By the name that `:` takes, or took in an earlier version, among those that work `where`. */
+/* By the name that `:` takes, among those that work `where`. */
 enum action keymap_by_name(uint64_t where, const char *name);
 
 /* Reads the name of a key out of a row's `keys`: moves *at behind it. False at the end of the string. A name

@@ -16,8 +16,6 @@ struct run_entry {
 	const struct run *run;   /* NULL: the file can't be read, and `error` says why */
 	/* HELD_BY_US: by this process, or by one that it has started for the run. */
 	enum run_holder { HELD_BY_NONE, HELD_BY_US, HELD_BY_OTHER } held;
-	/* The holder is stalled, and allows no takeover because it is release 1.2 or older. */
-	bool is_stalled_older;
 	const char *holder;                 /* "process 4711 on ops1"; NULL: none */
 	const struct driver_status *status; /* NULL unless this process drives or drove the run */
 	const struct driver_status *posted; /* by another process that drives it; may be NULL */

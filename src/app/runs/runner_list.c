@@ -155,7 +155,6 @@ static struct run_entry entry_of(const struct runner *rn, const struct run_slot 
 		entry.held = is_ours ? HELD_BY_US : HELD_BY_OTHER;
 		entry.holder = slot->holder;
 		entry.is_stalled = slot->is_stalled;
-		entry.is_stalled_older = slot->is_stalled && slot_holder_token(slot) == 0;
 	}
 	return entry;
 }

@@ -30,11 +30,9 @@ static const char *const verbs[] = {
 
 /* ---- the file ---- */
 
-/* Has the lowest version that can hold the orders, so that an older holder takes what it knows. */
 static void write_orders(const struct run_order *orders, size_t n, struct strbuf *out)
 {
 	json_t *doc = json_object(), *list = json_array();
-	int version = 1;
 
 	for (size_t i = 0; i < n; i++) {
 		json_t *item = json_object();
@@ -43,18 +41,15 @@ static void write_orders(const struct run_order *orders, size_t n, struct strbuf
 		json_put(item, "rate", json_integer(orders[i].rate));
 		json_put(item, "topic", json_text(orders[i].topic));
 		json_put(item, "partition", json_integer(orders[i].partition));
-		if (orders[i].verb >= ORDER_TIMETABLE) {
+		if (orders[i].verb >= ORDER_TIMETABLE)
 			json_put(item, "text", json_text(orders[i].text));
-			version = 2;
-		}
 		if (orders[i].user != NULL) {
 			json_put(item, "user", json_text(orders[i].user));
 			json_put(item, "host", json_text(orders[i].host));
-			version = 3;
 		}
 		json_push(list, item);
 	}
-	json_put(doc, "version", json_integer(version));
+	json_put(doc, "version", json_integer(ORDERS_VERSION));
 	json_put(doc, "orders", list);
 	json_write(out, doc);
 	json_decref(doc);
@@ -273,11 +268,9 @@ static bool obey_own(struct runner *rn, struct run_slot *slot, const struct run_
 	return n_taken == n;
 }
 
-/* An older holder refuses an order that names its user. */
-static void sign(
-	const struct runner *rn, const struct run_slot *slot, struct run_order *orders, size_t n)
+static void sign(const struct runner *rn, struct run_order *orders, size_t n)
 {
-	if (orders[0].is_automatic || slot_holder_token(slot) == 0)
+	if (orders[0].is_automatic)
 		return;
 	for (size_t i = 0; i < n; i++) {
 		orders[i].user = runner_user(rn);
@@ -299,7 +292,7 @@ bool orders_give(struct runner *rn, struct run_slot *slot, struct run_order *ord
 		return err_copy(err, &why);
 	if (slot->lease != NULL && !lease_renew(slot->lease, err))
 		return false;
-	sign(rn, slot, orders, n);
+	sign(rn, orders, n);
 	if (!orders[0].is_automatic)
 		note_orders(rn, slot, &rn->op->who, orders, n);
 	bool awaits_process = rn->launches && (needs_its_driver(orders) || slot->n_sent > 0);

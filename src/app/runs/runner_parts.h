@@ -31,7 +31,6 @@ struct holder_wait {
 	bool wants_run;       /* to resume it, so only a takeover ends the wait */
 	bool is_halting;      /* an order pauses, stops or cancels the run */
 	bool needs_throttles; /* a takeover would have to change some */
-	bool is_unreported;   /* the holder is an older kafops, which only saves the order */
 	bool has_taken_run;   /* once is enough, also if the next process fails in the same way */
 	mono_ms until, rights_asked;
 	struct err obstacle; /* why this process can't take over */
@@ -163,7 +162,7 @@ void runner_enter_cluster(struct runner *rn, const char *cluster_id);
 
 /* runner_file.c. The path of `name` in the run's work folder; with NULL, that of the folder. */
 const char *slot_path(const struct run_slot *slot, const char *name, char out[PATH_MAX]);
-/* Reads the run's lock. 0: there is no holder, or it is an older kafops. */
+/* Reads the run's lock. 0: there is no holder, or the lock has no version. */
 long slot_holder_token(const struct run_slot *slot);
 /* The path of the run file, with another suffix. */
 const char *slot_sibling(const struct run_slot *slot, const char *suffix, char out[PATH_MAX]);

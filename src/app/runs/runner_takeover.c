@@ -25,7 +25,7 @@ static const char *cause_of_takeover(const struct runner *rn, const struct run_s
 
 bool takeover_is_possible(const struct runner *rn, const struct run_slot *slot)
 {
-	return cause_of_takeover(rn, slot) && slot_holder_token(slot) != 0;
+	return cause_of_takeover(rn, slot) != NULL;
 }
 
 /* ---- the rights of this login ---- */
@@ -87,7 +87,8 @@ static bool check_rights(struct runner *rn, struct run_slot *slot, struct err *e
 static bool may_take_over(struct runner *rn, struct run_slot *slot, long token, struct err *err)
 {
 	if (token == 0)
-		return err_set(err, ERR_REFUSED, "that process is an older kafops");
+		return err_set(err, ERR_REFUSED,
+			"that process is an older kafops. End it with kill -KILL, and try again");
 	return fault_check_own(rn, err) && hold_check_journal_file(err) &&
 		check_rights(rn, slot, err);
 }

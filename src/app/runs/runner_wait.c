@@ -21,7 +21,6 @@ void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order
 	wait->wants_run = order == NULL;
 	wait->needs_throttles |= changes_rates || (!ends_moves && slot->run->n_rates > 0);
 	wait->is_halting |= order && order_halts_run(order);
-	wait->is_unreported |= changes_rates && slot_holder_token(slot) == 0;
 	wait->has_taken_run = false;
 	err_init(&slot->refusal);
 	renew_patience(rn, slot);
@@ -111,7 +110,7 @@ static void step_in(struct runner *rn, struct run_slot *slot)
 		!(is_free ? take_free_run(rn, slot) : takeover_try(rn, slot)))
 		return;
 	slot->wait.has_taken_run = true;
-	slot->wait.wants_run = slot->wait.is_unreported = false;
+	slot->wait.wants_run = false;
 	slot->is_obeying = slot->run->has_open_order;
 	orders_take(rn, slot);
 	orders_take_answers(rn, slot);
@@ -147,13 +146,6 @@ void wait_follow(struct runner *rn, struct run_slot *slot)
 		if (runner_until(rn, wait->until) == 0)
 			wait_give_up(rn, slot);
 		return;
-	}
-	if (wait->is_unreported && slot->refusal.code == ERR_NONE) {
-		slot->is_only_saved = true;
-		err_set(&slot->refusal, ERR_TIMEOUT,
-			"Run %s has saved the request. Its process is an older kafops, which "
-			"doesn't report the effect. Check with kafops throttles.",
-			slot->id);
 	}
 	end_wait(rn, slot);
 }

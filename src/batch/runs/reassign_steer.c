@@ -252,9 +252,6 @@ int reassign_resume(struct reassign *re)
 		reassign_warn_unmet(re, entry->run);
 		return reassign_status(entry->run, DRIVER_ENDED);
 	}
-	if (entry->is_stalled_older)
-		return reassign_refuse(
-			re, "run %s is stalled. %s", id, run_stalled_text(entry, re->ar));
 	if (entry->held == HELD_BY_OTHER && !run_entry_allows_takeover(entry))
 		return reassign_refuse(re, "%s drives run %s. To steer the run, use --control.",
 			entry->holder, id);

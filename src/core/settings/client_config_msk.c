@@ -29,7 +29,7 @@ bool config_is_msk(const struct config_build *cb)
 
 	if (!mechanism || strcasecmp(mechanism, "OAUTHBEARER") != 0)
 		return mechanism && strcasecmp(mechanism, "AWS_MSK_IAM") == 0;
-	/* Earlier releases needed a token command or a token file next to AWS's handler. */
+	/* A token command or a token file wins over AWS's handler. */
 	if (config_is_given(cb, SETTING_TOKEN_COMMAND) ||
 		(url && strncasecmp(url, "file:", 5) == 0))
 		return false;

@@ -79,7 +79,6 @@ static json_t *stat_object(const struct znode_stat *st)
 static void put_conn(json_t *obj, const struct event *ev)
 {
 	const struct conn_info *ci = ev->u.conn;
-	char error[160]; /* earlier releases read no longer one */
 	char id[32];
 
 	assert(ci->state < TRACE_N_WORDS(trace_state_words) && ci->loss < TRACE_N_WORDS(trace_loss_words));
@@ -96,8 +95,7 @@ static void put_conn(json_t *obj, const struct event *ev)
 	json_put(obj, "server", json_text(ci->server));
 	if (ci->chroot[0] != '\0')
 		json_put(obj, "chroot", json_text(ci->chroot));
-	str_copy_message(error, sizeof(error), ci->error);
-	json_put(obj, "error", json_text(error));
+	json_put(obj, "error", json_text(ci->error));
 }
 
 static void put_znode(json_t *obj, const struct event *ev)

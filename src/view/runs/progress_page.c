@@ -28,8 +28,6 @@ static const char *next_text(
 
 	bool is_pausing = run->mode == RUN_PAUSED && run->has_open_order;
 
-	if (entry->is_stalled_older)
-		return run_stalled_text(entry, view->page.text);
 	if (is_pausing && (run_entry_allows_takeover(entry) || entry->held == HELD_BY_NONE))
 		return "The copies may still have their rate. {Pause-run} to repeat the pause in a "
 		       "new process.";

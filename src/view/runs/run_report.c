@@ -142,12 +142,6 @@ const char *run_left_text(const struct run *run, const struct cluster *cl, struc
 
 const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
 {
-	if (entry->is_stalled_older)
-		return arena_printf(ar,
-			RUN_DRIVER_STALLED
-			". It starts no partition and takes no request. Continue it with kill "
-			"-CONT. Or end it with kill -KILL, and resume the run.",
-			entry->holder);
 	return arena_printf(ar,
 		RUN_DRIVER_STALLED ", so no partition starts. "
 				   "To take over, use --resume, --control or --cancel.",

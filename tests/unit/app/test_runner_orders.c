@@ -363,7 +363,7 @@ static void a_stalled_holder_on_another_host_loses_its_run_to_an_order(void **st
 	assert_int_equal(first(&bob)->run->mode, RUN_PAUSED);
 }
 
-static void a_stalled_holder_of_release_1_2_keeps_its_run(void **state)
+static void a_stalled_holder_of_a_lock_without_a_version_keeps_its_run(void **state)
 {
 	pause_the_run_of_a_stalled_holder("4711 999 ops-elsewhere\n");
 	assert_int_equal(first(&bob)->held, HELD_BY_OTHER);
@@ -405,7 +405,7 @@ UNIT_MAIN()
 		TEST(a_request_that_kafka_lacks_is_no_fault_of_the_driver),
 		TEST(a_run_that_waits_for_a_broker_which_only_its_driver_lacks_needs_a_person),
 		TEST(a_stalled_holder_on_another_host_loses_its_run_to_an_order),
-		TEST(a_stalled_holder_of_release_1_2_keeps_its_run),
+		TEST(a_stalled_holder_of_a_lock_without_a_version_keeps_its_run),
 		TEST(a_stalled_holder_of_the_folder_delays_no_other_run),
 	};
 

@@ -373,6 +373,7 @@ static void connection_comes_back_with_every_field(void **state)
 
 	write_event(tw, event_conn(4, mono_at(100), wall_at(100), &ci));
 	ci.last_answer.ms = 0;
+	memset(ci.error, 'x', sizeof(ci.error) - 1);
 	write_event(tw, event_conn(4, mono_at(101), wall_at(101), &ci));
 	tr = reopen(&tw);
 	ev = trace_event(tr, 0);
@@ -390,6 +391,7 @@ static void connection_comes_back_with_every_field(void **state)
 	event_free(&ev);
 	ev = trace_event(tr, 1);
 	assert_int_equal(ev->u.conn->last_answer.ms, 0);
+	assert_string_equal(ev->u.conn->error, ci.error);
 	event_free(&ev);
 	trace_free(&tr);
 }

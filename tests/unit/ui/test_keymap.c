@@ -65,46 +65,6 @@ static void names_are_given_once(void **state)
 			assert_int_equal(keymap_by_name(UINT64_MAX, keymap_row(a)->name), a);
 }
 
-static void names_of_earlier_versions_still_work(void **state)
-{
-	static const struct { const char *name; enum action a; } old[] = {
-		{ "mark", ACTION_MARK }, { "unmark", ACTION_MARK_NONE }, { "save-marks", ACTION_MARKS_SAVE }, { "load-marks", ACTION_MARKS_LOAD },
-		{ "mark-all", ACTION_MARK_ALL }, { "pattern", ACTION_MARK_PATTERN }, { "range", ACTION_MARK_RANGE }, { "invert", ACTION_MARK_INVERT },
-		{ "acts", ACTION_ACTS }, { "go-on", ACTION_GO_ON }, { "repaint", ACTION_REPAINT }, { "replay-on", ACTION_REPLAY_ON },
-	};
-
-	for (size_t i = 0; i < sizeof(old) / sizeof(old[0]); i++)
-		assert_int_equal(keymap_by_name(UINT64_MAX, old[i].name), old[i].a);
-	assert_int_equal(keymap_by_name(IN_BROKERS, "mark"), ACTION_NONE);
-}
-
-/* Returns the number of names. */
-static size_t assert_names_work(const char *file)
-{
-	const char *top = getenv("top_srcdir");
-	char path[4096], line[4096], name[64];
-	size_t n = 0;
-	FILE *f;
-
-	snprintf(path, sizeof(path), "%s/tests/released/%s", top != NULL ? top : ".", file);
-	f = fopen(path, "r");
-	assert_non_null(f);
-	while (fgets(line, sizeof(line), f) != NULL)
-		if (sscanf(line, "action %63s", name) == 1) {
-			if (keymap_by_name(UINT64_MAX, name) == ACTION_NONE)
-				fail_msg(":%s is unknown", name);
-			n++;
-		}
-	fclose(f);
-	return n;
-}
-
-static void names_of_earlier_releases_still_work(void **state)
-{
-	assert_int_equal(assert_names_work("names"), 45);
-	assert_int_equal(assert_names_work("bbf8009b/names"), 167);
-}
-
 static void a_key_has_a_name(void **state)
 {
 	static const struct { int32_t key; const char *text; } keys[] = {
@@ -181,8 +141,6 @@ UNIT_MAIN()
 		cmocka_unit_test(every_key_has_a_name_that_is_known),
 		cmocka_unit_test(every_action_has_help_and_a_way_to_it),
 		cmocka_unit_test(names_are_given_once),
-		cmocka_unit_test(names_of_earlier_versions_still_work),
-		cmocka_unit_test(names_of_earlier_releases_still_work),
 		cmocka_unit_test(a_key_has_a_name),
 		cmocka_unit_test(a_line_of_help_is_one_line),
 		cmocka_unit_test(keys_that_tmux_screen_and_flow_control_take_are_not_used),
