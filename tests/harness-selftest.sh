@@ -52,6 +52,31 @@ ok 'a wait that uses more than half of its limit is logged' \
     passes 'late() { SECONDS=$((SECONDS + 40)); }' 'WAIT=60 ok one poll late' done_testing
 ok '... and shown' grep -q 'slow wait: 4[0-9] of 60 s for: late' "$scratch/out"
 
+# ignored LINE...: prints the statements of this script whose result is ignored.
+ignored()
+{
+    printf '%s\n' "$@" >"$scratch/sample.sh"
+    "$top_srcdir/tests/unchecked.py" "$top_srcdir"/tests/lib/{harness,terminal}.sh "$scratch/sample.sh" |
+        sed 's/^[^ ]* //; s/;$//' | paste -sd,
+}
+
+is 'a condition outside of a check is found' \
+    "$(ignored 'screen_has a' 'keys q && test -s b' '! keys c' 'cat d | grep -Eq e' 'WAIT=1 says_once f' done_testing)" \
+    'screen_has a,keys q && test -s b,! keys c,cat d | grep -Eq e,WAIT=1 says_once f'
+is '... also in a function, a loop or a branch' \
+    "$(ignored 'both() { test a; test b; }' 'for i in 1; do both; done' 'if true; then test c; fi' done_testing)" \
+    'test a,both,test c'
+is '... and so is a check whose command goes on outside of it' \
+    "$(ignored 'ok one cat a | grep b' 'ok two true && test c' done_testing)" 'ok one cat a | grep b,ok two true && test c'
+is 'a condition whose result is used is not reported' "$(ignored 'either() { if true; then test a; else test b; fi; }' \
+    'ok one either' 'either || true' 'test c && keys q' 'test d' 'is two $? 1' 'is "$(cat "e" | grep -q "|")" f' \
+    'test last' 'test one')" 'test last'
+
+cd "$top_srcdir" || exit
+# The sandbox and the scripts with set -e end at a failure.
+mapfile -t scripts < <(find tests -name '*.sh' ! -path 'tests/sandbox/*' -exec grep -L '^set -[a-z]*e' {} +)
+ok 'no test ignores the result of a condition' tests/unchecked.py "${scripts[@]}"
+
 command -v tmux >/dev/null || { skip 'the checks of the console' 'tmux is not installed'; done_testing; exit; }
 ok 'the screen shows the effect of keys as soon as keys returns' passes "$console" \
     'for i in {1..20}; do keys 3; ok brokers screen_has "2 up"; keys 2; ok topics screen_lacks "2 up"; done' \

@@ -34,7 +34,7 @@ misplaced()
     for list in src/*/local.mk ui/local.mk; do
         folder=${list%/*}
         diff <(grep -oP '^\t\K\S+' "$list") <(find "$folder" "${folder/src/include}" \
-            \( -name '*.[ch]' -o -name '*.def' \) ! -name 'portable*.c' ! -name static.c | LC_ALL=C sort -u)
+            \( -name '*.[ch]' -o -name '*.def' \) ! -name 'portable*.c' ! -name static.c | LC_ALL=C sort -u) || true
     done
 )
 

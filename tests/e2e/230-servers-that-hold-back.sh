@@ -30,7 +30,7 @@ keys 3
 ok 'and the brokers' wait_text -E 'b1\.example'
 keys 2
 ok 'batch reads all' eval 'topics --json | jq ".complete and (.warnings | length) == 0" | grep -qx true'
-ok 'nothing is said of four letter words' eval 'screen_lacks -E "4lw|four|allowed|whitelist" && ! grep -Ei "4lw|four letter|whitelist" "$scratch/err" "$scratch/console.log"'
+ok 'nothing is said of four letter words' eval 'screen_lacks -E "4lw|four|allowed|whitelist" && ! grep -Eiq "4lw|four letter|whitelist" "$scratch/err" "$scratch/console.log"'
 is 'none was asked' "$(words_asked)" "$asked"
 ok 'with the flag an ordinary server has no banner' screen_lacks 'READ-ONLY SERVER'
 

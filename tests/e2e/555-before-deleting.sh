@@ -111,7 +111,7 @@ is 'a login with a keytab gets both answers' "$(kinds keytab team.quiet)" 'no-co
 ok '... but not the past of a group, which librdkafka reads' grep -q 'the settings name a keytab' \
     <("$KAFOPS" groups --zookeeper "$KAFOPS_ZK" --command-config "$KAFOPS_CLIENTS/sasl-gssapi.properties" 2>&1)
 ok '--timeout bounds it' eval 'warnings short | grep -q "tell whether this topic receives writes: --timeout 6s is too short. The check for writes takes 10 s"'
-ok 'no password is in a log or a message' eval '! grep -l -e "-secret" -e guessed "$scratch"/*.log "$scratch"/*.err "$scratch"/*.out'
+ok 'no password is in a log or a message' eval '! grep -qs -e "-secret" -e guessed "$scratch"/*.log "$scratch"/*.err "$scratch"/*.out'
 ok 'none of it was in the way' test "$(jq -rs '[.[].items[].action] | unique | join(" ")' "$scratch"/{all,quiet,watcher,keytab,short}.out)" = would-delete
 
 # ---- an answer before the check has ended ----

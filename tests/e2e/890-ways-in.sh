@@ -205,8 +205,8 @@ proxy()
     ok '... and is live again when the proxy is back' wait_text -E "$live"
     quit
     way=(--bootstrap-server "127.0.0.1:$BROKER1_REMOTE_PORT")
-    exits_with 0 info >/dev/null
-    ok 'without a tunnel, kafops info names --proxy' said '--proxy socks5://'
+    ok 'kafops info works without a tunnel' exits_with 0 info
+    ok '... and names --proxy' said '--proxy socks5://'
     ok '... and --map-address' said '--map-address broker-2.kafka.invalid:9092='
 }
 

@@ -83,7 +83,7 @@ a_revert_without_a_driver()
     must batch configs --topic managed --add-config min.insync.replicas=2 --operate --execute --expect-count 1
     ok 'without a driver, the revert stops a producer' poll eval '! try_record early'
     ok '... and the preview of the resume announces the cancel' says 'resumed run cancels it' reassign --resume "$id"
-    exits_with 5 reassign --resume "$id" --operate --execute
+    ok '... and the resumed run exits with 5' exits_with 5 reassign --resume "$id" --operate --execute
     ok '... which ends the outage' try_record late
 }
 

@@ -238,7 +238,7 @@ kill_console()
         send D
         # What was found stands first, where there is any of it; then comes the question.
         if seen "Press Enter to continue|can't be undone" && { ! screen_has 'Press Enter to continue' || { send Enter && seen "can't be undone"; }; }; then
-            seen "No writes to|Can't tell whether" # a later warning would discard the answer
+            seen "No writes to|Can't tell whether" || true # a later warning would discard the answer
             if [ "$n_topics" = 1 ]; then send -l "$prefix.00"; else send -l "$n_topics"; fi
             seen ": ($n_topics|$prefix.00)" && send Enter
         fi

@@ -101,8 +101,9 @@ break_groups()
     sandbox kafka configs --alter --entity-type topics --entity-name short --add-config retention.ms=5000 >/dev/null
     WAIT=150 PAUSE=1 poll look
     for name in "${!expected[@]}"; do
-        [ "${expected[$name]}" = ok ] || echo "$version: $name is ${expected[$name]} after ${reached[$name]} s"
-        [ "${expected[$name]}" = ok ] || in_time "$name is ${expected[$name]}" $((reached[$name] * 1000)) 60000
+        [ "${expected[$name]}" != ok ] || continue
+        echo "$version: $name is ${expected[$name]} after ${reached[$name]} s"
+        ok "$name is ${expected[$name]} within a minute" in_time "$name" $((reached[$name] * 1000)) 60000
     done
 }
 
@@ -143,7 +144,7 @@ for version in ${1:-${GROUPS_VERSIONS:-2.5.1 3.9.1 4.4.0}}; do
     is_starting=
     break_groups
     seconds=${1:+20} && : "${seconds:=${GROUPS_SECONDS:-600}}"
-    for ((end = SECONDS + seconds; SECONDS < end; )); do look; sleep 2; done
+    for ((end = SECONDS + seconds; SECONDS < end; )); do look || true; sleep 2; done
     diag <<<"$shown"
     sort "$scratch/old" | uniq -c | awk -v version="$version" '{ print version ": " $2 " showed its age in " $1 " looks" }'
     is "each of ${#expected[@]} groups keeps its state for $seconds s, and no healthy group was called worse" \

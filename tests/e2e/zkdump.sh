@@ -61,7 +61,7 @@ facts()
 {
     mark "$1"
     tell_dump "$1" facts
-    seen "$1" '^end$'
+    seen "$1" '^end$' || return
     new_lines "$1" | grep '^fact '
 }
 

@@ -90,7 +90,7 @@ part_packages()
     cp -a "${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/"{2.8.2,4.4.0} \
         "$scratch/builder/root/.cache/kafops/jars"
 
-    inside builder 'setpriv --reuid 65534 /kafops/scripts/demo --shot' >/dev/null
+    inside builder 'setpriv --reuid 65534 /kafops/scripts/demo --shot' >/dev/null || true
     is 'a user without root gets one command' "$(grep -c 'apt-get install' "$scratch/out")" 1
     ok 'that command works' inside builder "$(grep 'apt-get install' "$scratch/out" || echo false)"
     ok 'scripts/demo --shot then prints its screens without installing more' inside builder \
@@ -105,7 +105,7 @@ part_packages()
     ok 'the package installs on another fresh system' inside user "apt-get update; $install /kafops.deb"
 
     cp "$tree/build/demo/kafops-portable" "$scratch/bare/kafops"
-    inside builder 'ldd /kafops/build/demo/kafops-portable | grep -o "/[^ ]*" | tar -chf /glibc.tar -T -'
+    must inside builder 'ldd /kafops/build/demo/kafops-portable | grep -o "/[^ ]*" | tar -chf /glibc.tar -T -'
     tar -xf "$scratch/builder/glibc.tar" -C "$scratch/bare"
     kafka_up 2.8.2 3
     sandbox topics >/dev/null

@@ -58,7 +58,7 @@ for wall in own other late; do
     ok "the $wall wall still shows the overview, with the outage" wall_awaits $wall 'Broker 4 was down'
     ok '... and at most five lines of the run' has_few_run_events
 done
-wall_awaits other 'Moves since'
+must wall_awaits other 'Moves since'
 keys 9
 ok 'view 9 keeps each event' screen_has 'follower.replication.throttled.rate'
 done_testing

@@ -24,7 +24,7 @@ for sig in TERM:143 INT:130 HUP:129; do
 	ok "with status ${sig#*:}" ended_with "${sig#*:}"
 	ok "and the terminal's modes as before" modes_back
 done
-held
+held || bail_out "can't freeze the terminal"
 kill -TERM "$p"
 poll is_held_up "$p"
 kill -INT "$p"
@@ -34,7 +34,7 @@ terminal_thaw
 ok "a second signal ends it at once" ended_with 130
 ok "and the terminal's modes are as before" modes_back
 
-held
+held || bail_out "can't freeze the terminal"
 before=$(stat -c %s "$pane/raw")
 send 3 1 6 5 2 w C-u "$scratch/topics" Enter
 ok "a frozen terminal stops only the painting" poll grep -qs tmp.load-test "$scratch/topics"
