@@ -7,6 +7,7 @@
 #   mv kafops.tmp kafops.prom
 #
 # Without --sample, kafops can't tell when a disk will be full.
+# In ZooKeeper mode without --zookeeper, keep the job's state folder (XDG_STATE_HOME) between the calls.
 # If your scrape job sets a label `cluster` too, give it `honor_labels: true`. Otherwise Prometheus
 # renames the label of kafops to `exported_cluster`.
 
@@ -51,6 +52,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The health of {{ $labels.cluster }} is unknown. Run kafops status."
+
+      # A new state folder counts as lasting after 5 minutes.
+      - alert: KafopsZooKeeperNotWatched
+        expr: kafops_zookeeper_watched == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "kafops can't see an outage of the ZooKeeper of {{ $labels.cluster }}. Give the job a lasting state folder."
 
       - alert: KafopsStale
         expr: time() - kafops_taken_at_seconds > 300

@@ -45,6 +45,8 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	as->ask.watch = opt->watch || opt->sample > 0 || command->act != NULL;
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;
 	as->ask.fills_configs = opt->watch && (command->parts & WORLD_EVENTS);
+	/* A recorder stays, as a console does, so it remembers its own requests. */
+	as->ask.only_looks = command->only_looks && !as->ask.fills_configs;
 	as->ask.judges = (command->parts & WORLD_PROBLEMS) != 0;
 	as->ask.memory = command->remembers;
 	/* One reading takes the moves from ZooKeeper. Only `status` waits to see that the controller works. */

@@ -195,6 +195,8 @@ static void answer_after_waiting(struct answer *an, struct session *ss)
 		batch_say(an->job.failure);
 	open_parts(&an->job, ss);
 	an->acted = an->command->act(&an->job);
+	if (health_uses_default_min_isr(an->job.cl))
+		batch_warn(&an->job, "can't read topic configs: %s", poll_failure(an->job.cl, NULL, POLL_TOPIC_CONFIGS));
 	asking_renew(&an->asking, &an->job);
 	an->env.cluster_id = an->job.cl->cluster_id;
 	an->env.complete = an->acted != EXIT_SOME_FAILED && !cluster_is_stale(an->job.cl);

@@ -377,6 +377,15 @@ static void warn_left_out(struct batch_job *job, size_t partitions, size_t topic
 						      str_counted(job->ar, topics, "topic"), why)));
 }
 
+static const char *why_no_min_isr(const struct batch_job *job)
+{
+	if (job->lacks_configs)
+		return "min.insync.replicas is unknown without the topics' configs";
+	if (batch_brokers_were_asked(job))
+		return "min.insync.replicas is unknown. The topics don't set it, and their leaders didn't report it";
+	return "min.insync.replicas is unknown. The topics don't set it, and the brokers' default isn't in ZooKeeper";
+}
+
 void batch_job_end(struct batch_job *job)
 {
 	if (job->has_given_up) {
@@ -385,9 +394,7 @@ void batch_job_end(struct batch_job *job)
 	}
 	warn_left_out(job, job->no_brokers.partitions, job->no_brokers.topics,
 		      "can't read the list of brokers, so kafops doesn't know whether their leaders are up");
-	warn_left_out(job, job->no_min.partitions, job->no_min.topics,
-		      batch_brokers_were_asked(job) ? "min.insync.replicas is unknown. The topics don't set it, and their leaders didn't report it"
-						    : "min.insync.replicas is unknown. The topics don't set it, and the brokers' default isn't in ZooKeeper");
+	warn_left_out(job, job->no_min.partitions, job->no_min.topics, why_no_min_isr(job));
 	if (job->n_warned > BATCH_WARNINGS_MAX)
 		json_push(job->warnings, json_text(arena_printf(job->ar, "and %zu more warnings", job->n_warned - BATCH_WARNINGS_MAX)));
 }

@@ -242,6 +242,22 @@ static void put_sizes(struct gauges *ga, const struct cluster *cl)
 	}
 }
 
+/* A request that has no answer makes the data stale, which is the alarm. */
+static void put_zookeeper_watched(struct gauges *ga, const struct status_answer *answer)
+{
+	const struct cluster *cl = answer->cl;
+
+	if (!cl || !behaviour_of(cl)->hides_zookeeper)
+		return;
+	bool is_unprobed = evidence_for(cl, EVIDENCE_PROBE).gap == GAP_UNPROBED;
+	bool is_blind = cl->skips_topic_configs || (is_unprobed && is_fresh(answer));
+
+	begin_gauge(ga, "kafops_zookeeper_watched",
+		"0: an outage of ZooKeeper would go unnoticed. kafops needs a lasting state "
+		"folder, and DESCRIBE_CONFIGS on a topic.");
+	put_sample(ga, NULL, NULL, !is_blind);
+}
+
 /* `topic` may be NULL. */
 static void put_group_sample(
 	struct gauges *ga, const char *group, const char *topic, int64_t number)
@@ -300,6 +316,7 @@ void status_put_prometheus(struct strbuf *out, const struct status_answer *answe
 				&ga, "kind", health_kind_name(kind), answer->report.of[kind].count);
 	if (is_fresh(answer))
 		put_sizes(&ga, answer->cl);
+	put_zookeeper_watched(&ga, answer);
 	if (answer->groups)
 		put_groups(&ga, answer);
 	begin_gauge(&ga, "kafops_taken_at_seconds", "Unix time of this answer.");

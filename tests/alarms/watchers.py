@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from cluster import HOME
+from state_folder import lasting_state
 from tap import wait
 
 DISK_BYTES = 400_000_000
@@ -31,6 +32,7 @@ class Account:
         self.home = Path(tempfile.mkdtemp(prefix="home.", dir=HOME.parent))
         self.env = dict(line.split("=", 1) for line in os.environ["PROGRAM_ENV"].splitlines())
         self.env["HOME"] = str(self.home)
+        lasting_state(self.home / ".local/state")
 
     def command(self, *args):
         return [self.program, *map(str, args), *self.source]

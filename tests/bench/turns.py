@@ -9,6 +9,7 @@ import tempfile
 import time
 from pathlib import Path
 
+from state_folder import lasting_state
 from tap import note
 from verdict import OURS, RELEASE, TIME, judge
 
@@ -26,7 +27,7 @@ def words(args):
 
 def fresh_state():
     """An environment without the history, the drafts and the runs of earlier turns."""
-    return {**os.environ, "XDG_STATE_HOME": tempfile.mkdtemp()}
+    return {**os.environ, "XDG_STATE_HOME": lasting_state(tempfile.mkdtemp())}
 
 
 def take_turns(count, measure, subjects=PROGRAMS, peers=None):

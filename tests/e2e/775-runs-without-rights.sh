@@ -6,6 +6,7 @@
 . "$(dirname "$0")/../lib/harness.sh"
 
 export XDG_STATE_HOME=$scratch/state
+lasting_state "$XDG_STATE_HOME"
 
 # reassign LOGIN ARG...: prints the exit status.
 reassign()

@@ -7,6 +7,7 @@
 
 command -v jq >/dev/null || skip_all "jq is not installed"
 export XDG_STATE_HOME=$scratch/state
+lasting_state "$XDG_STATE_HOME"
 
 # ask ARG...: prints the exit status.
 ask()

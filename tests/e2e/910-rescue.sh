@@ -46,6 +46,7 @@ kill_at()
 }
 
 harness_env+=(XDG_STATE_HOME="$scratch/state")
+lasting_state "$scratch/state"
 # Without checkpoints, a killed follower forgets its high watermark, as one under load lags behind it.
 options=(--set '*:auto.leader.rebalance.enable=false' --set '*:offsets.topic.replication.factor=1'
     --set '*:replica.high.watermark.checkpoint.interval.ms=3600000' --set '*:replica.lag.time.max.ms=3000')

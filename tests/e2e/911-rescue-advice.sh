@@ -12,6 +12,7 @@
 command -v kcat >/dev/null || skip_all 'kcat is not installed'
 cd "$scratch" || exit
 harness_env+=(XDG_STATE_HOME="$scratch/state")
+lasting_state "$scratch/state"
 kraft_up "${1:-4.4.0}" 3 --controllers 1 --set '*:auto.leader.rebalance.enable=false' \
     --set '*:replica.high.watermark.checkpoint.interval.ms=200' --set '*:offsets.topic.num.partitions=1'
 KAFOPS_BOOTSTRAP=127.0.0.1:$BROKER1_PORT

@@ -17,6 +17,7 @@ cd "$scratch" || exit
 version=${1:-2.8.2}
 partitions=(orders:0 orders:1 logs:0 logs:1)
 harness_env+=(XDG_STATE_HOME="$scratch/state")
+lasting_state "$scratch/state"
 
 # write NAME COUNT [MS]: writes to each partition, and adds what Kafka acknowledges in time to the file written.
 write()

@@ -9,6 +9,7 @@
 command -v kcat >/dev/null || skip_all 'kcat is not installed'
 cd "$scratch" || exit
 harness_env+=(XDG_STATE_HOME="$scratch/state")
+lasting_state "$scratch/state"
 
 # production_up VERSION BROKERS OPTION...
 production_up()

@@ -12,6 +12,7 @@ from random import Random
 from typing import Callable, NamedTuple
 
 from kafka import State
+from state_folder import lasting_state
 
 SCREEN_SECONDS = 0.25
 HEALTHY_SECONDS = 5  # `wait` wants to see HEALTHY for so long
@@ -37,6 +38,7 @@ class Watcher:
         self.home = history.kafka.store.folder
         self.env = dict(line.split("=", 1) for line in os.environ["PROGRAM_ENV"].splitlines())
         self.env["HOME"] = str(self.home)
+        lasting_state(self.home / ".local/state")
         self.answers = []
         self.process = None
         self.has_ended = threading.Event()

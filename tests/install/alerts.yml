@@ -99,6 +99,18 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 5m
         exp_samples: [{labels: '{alertname="KafkaUnknown"}', value: 1}]
+  - name: a monitor without a lasting state folder is reported
+    interval: 1m
+    input_series:
+      - {series: kafops_status, values: 0+0x30}
+      - {series: kafops_zookeeper_watched, values: 0+0x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="KafopsZooKeeperNotWatched"}', value: 1}]
   - name: an old file is stale
     interval: 1m
     input_series:

@@ -63,7 +63,7 @@ rm -r "${note%/*}" && : >"${note%/*}"
 is 'without a state folder, configs are unknown, and the answer is complete' \
     "$(answer_of '.items[0].overrides' topics)" '0 null'
 ok '... with the reason' warns "can't record the request"
-is '... unless a filter needs them' "$(answer_of .complete describe --under-min-isr-partitions)" '5 false'
+is '... unless a filter needs them' "$(answer_of .complete topics --topics-with-overrides)" '5 false'
 is '... and none is requested' "$(topics_read)" ''
 console_start --bootstrap-server "$address"
 wait_text '3 topics'

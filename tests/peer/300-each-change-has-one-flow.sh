@@ -16,6 +16,7 @@ printf '[profile %s]\nprotected = .*\nprotected-by-hand = %s\nleftover-minutes =
 cluster()
 {
     rm -rf "$scratch/address" "$scratch/unregistered" "$XDG_STATE_HOME/kafops"
+    lasting_state "$XDG_STATE_HOME"
     brokers_up 3
     state "$@"
 }

@@ -87,7 +87,7 @@ incident()
 {
     # shellcheck disable=SC2016  # at_exit expands it
     if [ -n "${incident_pid:-}" ]; then kill "$incident_pid"; else at_exit 'kill "$incident_pid"'; fi
-    rm -rf "$XDG_STATE_HOME/kafops"
+    rm -rf "$XDG_STATE_HOME/kafops" && lasting_state "$XDG_STATE_HOME"
     state "$@"
     forget_requests
     brokers_start offline.py ''

@@ -18,5 +18,6 @@ command -v python3 >/dev/null || skip_all "python3 is not installed"
 for version in $versions; do
     need_kafka "$version"
 done
+lasting_state "$scratch/state"
 XDG_CONFIG_HOME=$scratch/config XDG_STATE_HOME=$scratch/state KAFOPS_LOG_FILE=$scratch/kafops.log \
     python3 -B "$top_srcdir/tests/plans/main.py" "$versions" "$parts"

@@ -9,6 +9,7 @@ import subprocess
 from pathlib import Path
 
 from java_clients import SERVERS
+from state_folder import lasting_state
 
 SCRATCH = Path(os.environ["KAFOPS_SANDBOX_DIR"]).parent
 UNCOMMITTED = ["--isolation-level", "read_uncommitted"]
@@ -25,7 +26,7 @@ class Answer:
         self.words = [str(word) for word in words]
         connection = [] if "--bootstrap-server" in words else ["--bootstrap-server", SERVERS]
         # Each story has its own journal.
-        env = {**ENV, "XDG_STATE_HOME": str(SCRATCH / f"state-{id(story)}")}
+        env = {**ENV, "XDG_STATE_HOME": lasting_state(SCRATCH / f"state-{id(story)}")}
         done = subprocess.run([os.environ["KAFOPS"], *self.words, *connection, "--timeout", "60"],
                               input="", capture_output=True, text=True, env=env, timeout=300)
         self.status, self.stdout = done.returncode, done.stdout

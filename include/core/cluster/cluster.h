@@ -41,7 +41,7 @@ enum {
 	PT_ALIVE_UNKNOWN = 1 << 11, /* has a leader, and whether that is up isn't known, or is being created: neither is PT_OFFLINE */
 	PT_DIFFERS      = 1 << 12, /* the brokers' metadata says another leader or ISR than the state node (struct reported_state) */
 	PT_NO_STATE     = 1 << 13, /* there is no state node: no leader was ever elected */
-	PT_AT_MIN_OPEN  = 1 << 14, /* has no live leader, so it is under min; the effective min.insync.replicas isn't known, so it may be at min, too */
+	PT_AT_MIN_OPEN  = 1 << 14, /* is judged without the effective min.insync.replicas (no live leader, or by the default), so it may be at min */
 	PT_STOPS_CONTROLLERS = 1 << 15, /* no controller can start with the state node's data */
 	PT_MIN_CAPPED   = 1 << 16, /* has fewer replicas than min.insync.replicas, and its leader asks only for those */
 	PT_FLAGS        = 17
@@ -309,6 +309,7 @@ struct cluster {
 	mono_ms short_topic_at;      /* a new topic had a replica out of sync, which a later list may explain */
 	struct fact eligible_fact; char *eligible_why; /* of the last request; absent: the broker is too old */
 	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
+	bool only_looks;             /* the command answers without topic configs if it may not request them */
 	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */
 	uint64_t n_config_answers;
 	bool lacks_controller;       /* the last request for the moves has reached no controller that works */

@@ -26,6 +26,9 @@
 /* PT_* for one partition of `tp` in `cl`; 0 while its state isn't known (PT_MOVING apart). */
 uint32_t health_partition(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
 
+/* A command that only looks may not request topic configs. It judges by the brokers' default min ISR, and can't watch ZooKeeper. */
+bool health_uses_default_min_isr(const struct cluster *cl);
+
 /* Whether a verdict holds for a partition. Open while its state isn't known, and offline while it isn't known whether the leader
  * is up; under-min then too, and that and at-min while min.insync.replicas isn't known. */
 enum verdict { VERDICT_NO, VERDICT_YES, VERDICT_UNDECIDED };

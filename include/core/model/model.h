@@ -42,6 +42,7 @@ const struct cluster *model_cluster(const struct model *md);
 /* Before the first event. The default is MODE_ZOOKEEPER. */
 void model_set_mode(struct model *md, enum cluster_mode mode);
 void model_set_replayed(struct model *md);
+void model_set_only_looks(struct model *md, bool only_looks);
 
 /* Also before the first event. Borrows the sizes. */
 void model_set_dir_sizes(struct model *md, const struct dir_size *sizes, size_t n);

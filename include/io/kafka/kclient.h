@@ -41,6 +41,7 @@ struct kclient_options {
 	bool awaits_brokers;  /* the first round waits for needs.has_brokers */
 	bool awaits_subjects; /* with `once`, also for needs.has_subjects */
 	bool expects_configs; /* topic configs will be needed, so connect for them early */
+	bool only_looks;      /* a read that can block a broker needs a lasting state folder */
 	bool judges;          /* without ZooKeeper, other brokers also confirm the partitions */
 	bool judges_only;     /* the brokers' settings serve only the state of partitions */
 	bool may_validate;    /* polls that validate a change are sent, also without may_write */

@@ -61,6 +61,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.patience_ms = ask.patience_ms,
 		.awaits_brokers = ask.zookeeper && bs->n == 0,
 		.expects_configs = ask.expects_configs && (!ask.zookeeper || ask.only_brokers),
+		.only_looks = ask.only_looks && (!ask.zookeeper || ask.only_brokers),
 		.judges = ask.judges || !reads_once(opt, ask),
 		.judges_only = ask.judges_only && reads_once(opt, ask),
 		.may_write = ask.operate,
@@ -85,6 +86,7 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 	model_set_dir_sizes(ss->model, opt->plan.sizes, opt->plan.n_sizes);
 	model_set_dir_percents(ss->model, thresholds_dir_percents(&opt->thresholds));
 	model_set_mode(ss->model, has_zookeeper ? MODE_ZOOKEEPER : MODE_BROKERS);
+	model_set_only_looks(ss->model, ask.only_looks);
 	ss->live.reach = reach;
 	ss->live.keeper.is_on = ask.memory;
 	ss->live.may_validate = opt->policy.operate && ask.memory && !has_zookeeper;

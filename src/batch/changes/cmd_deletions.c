@@ -115,7 +115,7 @@ static const struct watch_ops watch_deletions = {
 
 const struct batch_command cmd_deletions = {
 	.list = BATCH_NO_LIST, .nothing = "no topic is queued for deletion", .entity = &deletion_list, .fields = batch_deletion_fields, .table_fields = table_fields,
-	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .remembers = true,
+	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING, .remembers = true, .only_looks = true,
 	.asks_alone = ASK_FENCED, .spare_asks = ASK_FENCED, /* an unregistered broker has no strays */
 	.parts = WORLD_DELETIONS, .run = run, .watch = &watch_deletions,
 };

@@ -68,6 +68,7 @@ static void run(struct batch_job *job)
 const struct batch_command cmd_brokers = { .list = BATCH_BROKERS,
 	.nothing = "no broker",
 	.entity = &broker_list,
+	.only_looks = true,
 	.fields = fields,
 	.table_fields = table_fields,
 	.asks = ASK_DISKS | ASK_SETTINGS,

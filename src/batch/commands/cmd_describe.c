@@ -127,6 +127,7 @@ const struct batch_command cmd_describe = {
 	.detail_asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
 	.asks_alone = ASK_ELIGIBLE,
 	.reads_config = batch_prints_topic,
+	.only_looks = true,
 	.run = run,
 	.release = release,
 };

@@ -204,6 +204,7 @@ const struct batch_command cmd_dirs = {
 	.list = BATCH_BROKERS,
 	.nothing = "no broker",
 	.entity = &dir_list,
+	.only_looks = true,
 	.detail_entity = &dir_replica_list,
 	.fields = fields,
 	.table_fields = table_fields,

@@ -263,5 +263,6 @@ const struct batch_command cmd_events = { .list = BATCH_NO_LIST,
 	.table_fields = event_columns,
 	.parts = WORLD_EVENTS | WORLD_RUNS,
 	.reads_config = reads_config,
+	.only_looks = true,
 	.run = list_events,
 	.watch = &watch_events };

@@ -223,6 +223,7 @@ const struct batch_command cmd_moves = { .nothing = "no move is in progress",
 	.asks_alone = ASK_ELIGIBLE,
 	.parts = WORLD_MOVES | WORLD_RUNS,
 	.reads_config = reads_config,
+	.only_looks = true,
 	.run = list_moves,
 	.watch = &watch_moves };
 

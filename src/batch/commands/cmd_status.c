@@ -71,6 +71,20 @@ static struct health_report report_of(const struct batch_job *job)
 	return report;
 }
 
+/* A threshold for under-replicated partitions relies on the alarm for min ISR. */
+static bool may_hide_under_min_isr(const struct cluster *cl)
+{
+	const unsigned open = PT_UNDER | PT_MIN_UNKNOWN;
+
+	if (!cl || !health_uses_default_min_isr(cl))
+		return false;
+	for (size_t i = 0; i < cl->n_topics; i++)
+		for (size_t k = 0; k < cl->topics[i]->n_parts; k++)
+			if ((cl->topics[i]->parts[k].flags & open) == open)
+				return true;
+	return false;
+}
+
 static struct status_answer answer_of(const struct batch_job *job)
 {
 	struct status_answer answer = { .name = cluster_name(job->opt, job->cl),
@@ -83,6 +97,8 @@ static struct status_answer answer_of(const struct batch_job *job)
 	if (job->groups && job->cl)
 		status_add_groups(&answer, job);
 	answer.level = thresholds_status(answer.thresholds, &answer.report);
+	if (answer.level == HEALTH_OK && may_hide_under_min_isr(job->cl))
+		answer.level = HEALTH_WARNING;
 	return answer;
 }
 
@@ -301,6 +317,7 @@ const struct batch_command cmd_status = {
 	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_DUTIES,
 	.table_parts = WORLD_EVENTS,
 	.is_plugin = true,
+	.only_looks = true,
 	.check_usage = check_usage,
 	.reads_config = batch_prints_topic,
 	.run = run,

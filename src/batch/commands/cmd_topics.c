@@ -73,4 +73,5 @@ const struct batch_command cmd_topics = { .entity = &topic_list,
 	.table_fields = table_fields,
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS,
 	.reads_config = batch_prints_topic,
+	.only_looks = true,
 	.run = run };

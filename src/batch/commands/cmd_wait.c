@@ -653,5 +653,6 @@ const struct batch_command cmd_wait = {
 	.remembers = true,
 	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS,
 	.outlasts_failures = true,
+	.only_looks = true,
 	.act = act,
 };

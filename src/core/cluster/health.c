@@ -65,6 +65,31 @@ static bool is_off_preferred(const struct partition *pt)
 	return !is_adding(pt, pt->ids[0]) || isr_has(pt, pt->ids[0]);
 }
 
+bool health_uses_default_min_isr(const struct cluster *cl)
+{
+	return cl->only_looks && cl->skips_topic_configs;
+}
+
+/*
+ * The topic may override the default. So the default raises no alarm for a partition that has all
+ * its replicas, and doesn't clear a partition that misses one.
+ */
+static uint32_t default_min_isr_flags(const struct cluster *cl, const struct partition *pt)
+{
+	const struct broker *leader = cluster_broker_find(cl, pt->leader);
+
+	if (leader == NULL || leader->min_isr < 0)
+		return PT_MIN_UNKNOWN;
+	bool is_below_default = pt->n_isr < leader->min_isr;
+	bool misses_replica = health_misses_any(pt) && !health_is_in_grace(cl, pt);
+
+	if (is_below_default && misses_replica)
+		return PT_UNDER_MIN | PT_AT_MIN_OPEN;
+	if (is_below_default || misses_replica)
+		return PT_MIN_UNKNOWN;
+	return PT_AT_MIN_OPEN;
+}
+
 static uint32_t min_isr_flags(const struct cluster *cl, const struct topic *tp, const struct partition *pt, enum know alive)
 {
 	int32_t min_isr = cluster_min_isr_in_force(cl, tp, pt->leader, pt->n_replicas);
@@ -72,6 +97,8 @@ static uint32_t min_isr_flags(const struct cluster *cl, const struct topic *tp, 
 
 	if (alive == KNOW_ABSENT && tp->deleting)
 		return 0;
+	if (min_isr < 0 && alive != KNOW_ABSENT && health_uses_default_min_isr(cl))
+		return default_min_isr_flags(cl, pt);
 	if (min_isr < 0)
 		return alive == KNOW_ABSENT ? PT_UNDER_MIN | PT_AT_MIN_OPEN : PT_MIN_UNKNOWN;
 	/* At min asks for no leader (TopicCommand, isAtMinIsrPartitions), so without one it may be both. */

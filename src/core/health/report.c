@@ -447,8 +447,10 @@ static void find_refused(struct survey *su)
 	add(su, kind, partitions(su, PT_MIN_UNKNOWN) > 0, "min ISR unknown");
 	add(su, kind, lacks_disks, "log dirs unknown");
 	add(su, kind, !cluster_shows_moves(cl), "moves unknown");
-	add(su, kind, evidence_for(cl, EVIDENCE_PROBE).gap == GAP_UNPROBED,
-		"ZooKeeper not checked");
+	if (health_uses_default_min_isr(cl))
+		add(su, kind, 1, "ZooKeeper not watched without a lasting state folder");
+	else if (evidence_for(cl, EVIDENCE_PROBE).gap == GAP_UNPROBED)
+		add(su, kind, 1, "ZooKeeper not checked");
 }
 
 static void mark_undecided(struct survey *su)

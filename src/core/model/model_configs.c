@@ -11,6 +11,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model_priv.h"
+#include "core/cluster/health.h"
 #include "core/throttles/throttle.h"
 
 static size_t place(const struct cluster *cl, int32_t id, bool *is_there)
@@ -261,6 +262,24 @@ static void take_topic_config(struct model *md, struct topic *tp, struct topic_c
 	model_judge_topic(md, tp, &turn);
 }
 
+void model_set_only_looks(struct model *md, bool only_looks)
+{
+	md->cl.only_looks = only_looks;
+}
+
+static void take_skipping(struct model *md, const struct event *ev)
+{
+	struct cluster *cl = &md->cl;
+	bool used_default = health_uses_default_min_isr(cl);
+	struct turn turn = { .at = ev->seen_wall, .seen = ev->seen_wall };
+
+	cl->skips_topic_configs = ev->doubt == DOUBT_NOT_SENT;
+	if (health_uses_default_min_isr(cl) == used_default)
+		return;
+	for (size_t i = 0; i < cl->n_topics; i++)
+		model_judge_topic(md, cl->topics[i], &turn);
+}
+
 void model_topic_configs(struct model *md, struct event *ev)
 {
 	struct topic_configs *configs = &ev->u.topic_configs;
@@ -268,7 +287,7 @@ void model_topic_configs(struct model *md, struct event *ev)
 
 	md->bits |= cl->topic_configs_fact.know != ev->know ? CHG_CLUSTER : 0;
 	model_take_fact(ev, &cl->topic_configs_fact, &cl->topic_configs_why);
-	cl->skips_topic_configs = ev->doubt == DOUBT_NOT_SENT;
+	take_skipping(md, ev);
 	cl->n_config_answers++;
 	for (size_t i = 0; i < configs->n; i++) {
 		struct topic *tp = map_find(cl->topic_by_name, configs->v[i].topic);

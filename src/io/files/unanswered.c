@@ -159,7 +159,7 @@ static bool is_awaited(
 }
 
 static enum unanswered_verdict judge(const struct unanswered_note *note,
-	const struct unanswered_request *request, int32_t broker, struct err *err)
+	const struct unanswered_request *request, int32_t broker, bool may_retry, struct err *err)
 {
 	size_t n_open = 0, n_at_broker = count_at(note, broker);
 	bool has_changed = true;
@@ -175,8 +175,10 @@ static enum unanswered_verdict judge(const struct unanswered_note *note,
 		newest = dur_sooner(newest, age(entry, request->sent));
 		has_changed &= entry->fingerprint != (request->fingerprint & INT64_MAX);
 	}
-	if (n_at_broker < UNANSWERED_LIMIT && note->n < UNANSWERED_MAX &&
-		(has_changed || newest >= retry_wait(n_open, n_at_broker)))
+	bool has_room = n_at_broker < UNANSWERED_LIMIT && note->n < UNANSWERED_MAX;
+	bool is_retry_due = has_changed || newest >= retry_wait(n_open, n_at_broker);
+
+	if (has_room && (n_open == 0 || (may_retry && is_retry_due)))
 		return UNANSWERED_SEND;
 	err_set(err, ERR_TIMEOUT,
 		"not queried, because a request that needs ZooKeeper has had no answer for %s, "
@@ -186,7 +188,8 @@ static enum unanswered_verdict judge(const struct unanswered_note *note,
 }
 
 static enum unanswered_verdict claim(struct unanswered_note *note,
-	struct unanswered_request *request, const int32_t *brokers, size_t n, struct err *err)
+	struct unanswered_request *request, const int32_t *brokers, size_t n, bool may_retry,
+	struct err *err)
 {
 	enum unanswered_verdict verdict;
 	int32_t best = brokers[0];
@@ -195,7 +198,7 @@ static enum unanswered_verdict claim(struct unanswered_note *note,
 	for (size_t i = 1; i < n; i++)
 		if (count_at(note, brokers[i]) < count_at(note, best))
 			best = brokers[i];
-	verdict = judge(note, request, best, err);
+	verdict = judge(note, request, best, may_retry, err);
 	if (verdict != UNANSWERED_SEND)
 		return verdict;
 	if (best != request->broker) {
@@ -207,14 +210,62 @@ static enum unanswered_verdict claim(struct unanswered_note *note,
 	return store(note, err) ? UNANSWERED_SEND : UNANSWERED_FAILED;
 }
 
+enum folder_age { FOLDER_LASTS, FOLDER_NEW, FOLDER_UNUSABLE };
+
+/* The file gets the time of our own clock, because a file server's clock can differ. */
+static enum folder_age note_first_use(wall_ms started, struct err *err)
+{
+	const struct timespec times[2] = { { .tv_sec = started.ms / 1000 },
+		{ .tv_sec = started.ms / 1000 } };
+	char path[PATH_MAX];
+	struct stat file;
+
+	if (!statefile_path(path, sizeof(path), "first-use", NULL, err))
+		return FOLDER_UNUSABLE;
+	if (stat(path, &file) == 0) {
+		dur_ms since_first_use = llabs(started.ms - (int64_t)file.st_mtime * 1000);
+
+		return since_first_use >= UNANSWERED_LASTING_MS ? FOLDER_LASTS : FOLDER_NEW;
+	}
+	if (!statefile_make_parents(path, err))
+		return FOLDER_UNUSABLE;
+	int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+
+	if (fd < 0) {
+		statefile_fail(path, err);
+		return FOLDER_UNUSABLE;
+	}
+	futimens(fd, times); /* after a failure, the file system's time counts */
+	fd_close(fd);
+	return FOLDER_NEW;
+}
+
+static enum unanswered_verdict refuse_new_folder(struct err *err)
+{
+	err_init(err);
+	err_set(err, ERR_REFUSED,
+		"not queried, because the state folder is new, and the request can block a broker "
+		"while ZooKeeper is down. Keep XDG_STATE_HOME or ~/.local/state for %d minutes, or "
+		"run kafops configs --topic NAME once",
+		UNANSWERED_LASTING_MS / 60000);
+	return UNANSWERED_NEW_FOLDER;
+}
+
 enum unanswered_verdict unanswered_claim(
 	struct unanswered_request *request, const int32_t *brokers, size_t n, struct err *err)
 {
 	enum unanswered_verdict verdict;
 	struct unanswered_note note;
+	enum folder_age folder = FOLDER_LASTS;
 
-	if (load(&note, request->cluster_id, true, err))
-		verdict = claim(&note, request, brokers, n, err);
+	if (request->only_looks)
+		folder = note_first_use(request->started, err);
+	if (folder == FOLDER_UNUSABLE)
+		return UNANSWERED_FAILED;
+	if (load(&note, request->cluster_id, folder == FOLDER_LASTS, err))
+		verdict = claim(&note, request, brokers, n, folder == FOLDER_LASTS, err);
+	else if (folder == FOLDER_NEW && err->code == ERR_IO && errno == ENOENT)
+		verdict = refuse_new_folder(err);
 	else
 		verdict = err->code == ERR_REFUSED ? UNANSWERED_LOCKED : UNANSWERED_FAILED;
 	fd_close(note.fd);

@@ -53,6 +53,8 @@ struct guarded *guarded_new(struct kclient *kc)
 	guard->request.broker = BROKER_NONE;
 	guard->request.is_unreachable = is_unreachable;
 	guard->request.ctx = kc;
+	guard->request.only_looks = kc->opt.only_looks;
+	guard->request.started = clock_wall();
 	guard->connects_early = kc->opt.expects_configs;
 	return guard;
 }
@@ -263,6 +265,9 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 		break;
 	case UNANSWERED_OVERDUE:
 		fail(guard, DOUBT_ZOOKEEPER, err.text);
+		break;
+	case UNANSWERED_NEW_FOLDER:
+		fail(guard, DOUBT_NOT_SENT, err.text);
 		break;
 	case UNANSWERED_FAILED:
 		err_wrap(&err,
