@@ -342,6 +342,7 @@ libcore_a_SOURCES = \
 	src/core/problems/problems_configs.c \
 	src/core/problems/problems_controller.c \
 	src/core/problems/problems_disks.c \
+	src/core/problems/problems_epoch.c \
 	src/core/problems/problems_flapping.c \
 	src/core/problems/problems_list.c \
 	src/core/problems/problems_lost.c \

@@ -26,6 +26,7 @@ expect no truths
 # An election: the new controller has its minute.
 stat ctime=1059000 mtime=1059000 owner=8
 znode /controller {"version":1,"brokerid":2,"timestamp":"1059000"}
+znode /controller_epoch 6
 tick 59000
 expect no truths
 tick 1000

@@ -464,7 +464,7 @@ def hostile(folder):
     tr.node("/brokers/ids/1", {"version": 1, "host": "evil\x1b[2Jhost\u202e.example", "port": 9092, "jmx_port": -1,
                                "timestamp": str(START)}, START - DAY, True)
     tr.node("/controller", {"version": 1, "brokerid": 1, "timestamp": str(START)}, START - DAY, True)
-    tr.node("/controller_epoch", "1", START - DAY)
+    tr.node("/controller_epoch", "31", START - DAY)
     tr.node("/cluster/id", {"version": "1", "id": "\x1b[31mred!"}, START - DAY)
     tr.children("/brokers/topics", HOSTILE)
     tr.children("/admin/delete_topics", [])

@@ -120,6 +120,7 @@ struct topic {
 	wall_ms grace_due;        /* no grace period of a partition ends earlier; {0}: none has one */
 	wall_ms last_change;      /* newest mtime among topic node, states and config */
 	int64_t states_zxid;      /* newest mzxid among its state nodes */
+	int32_t states_epoch;     /* none of its state nodes has a higher controller epoch */
 	struct partition *parts;  /* sorted by id */
 	size_t n_parts;
 	struct log_marks *marks;  /* by partition id; only of topics that a run has asked about */
@@ -230,6 +231,7 @@ struct zookeeper_facts {
 	struct identity controller_term; /* of /controller */
 	int64_t brokers_zxid;            /* when a broker last registered or left; 0 unknown */
 	struct fact controller_epoch_fact; int32_t controller_epoch; char *controller_epoch_why;
+	wall_ms epoch_written;        /* mtime of /controller_epoch; {0} unknown */
 	bool controller_epoch_is_bad; /* it has data that is no number: no controller can start after the next election */
 	bool knows_config_changes;
 	size_t n_config_changes; /* children of /config/changes */

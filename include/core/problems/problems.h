@@ -38,6 +38,7 @@ enum problem_kind {
 	PROBLEM_TOPIC_TYPE,           /* a topic or state node with data of other types: the same */
 	PROBLEM_TOPIC_NEGATIVE,       /* a negative partition number: a restarted broker can lose its records, and can't start the next time (run on 2.8.2) */
 	PROBLEM_EPOCH_TYPE,           /* /controller_epoch is no number: no controller can start after the next election (run on 2.8.2) */
+	PROBLEM_EPOCH_BEHIND,         /* a state node has a higher controller epoch: the controller elects no leader for it (KAFKA-20488, run on 3.9.1) */
 	PROBLEM_ELECTION_TYPE,        /* /admin/preferred_replica_election with data of other types: each new controller fails until it is deleted (run on 2.8.2) */
 	PROBLEM_REASSIGN_LEFTOVER,    /* entries in it that nothing runs: the next election will execute them. Not critical where it will find nothing to do */
 	PROBLEM_ELECTION_STORM,       /* the controller epoch rises again and again within seconds */

@@ -353,7 +353,7 @@ static void on_controller_epoch(struct model *md, struct event *ev)
 	if (!take_fact(md, ev, &cl->zk.controller_epoch_fact, &cl->zk.controller_epoch_why))
 		return;
 	cl->zk.controller_epoch = (int32_t)ev->u.number;
-	md->epoch_written = ev->stat.mtime.ms != 0 || !rose ? ev->stat.mtime : ev->seen_wall;
+	md->cl.zk.epoch_written = ev->stat.mtime.ms != 0 || !rose ? ev->stat.mtime : ev->seen_wall;
 	model_history_controller(md);
 	if (!rose)
 		return;

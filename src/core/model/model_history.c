@@ -226,12 +226,12 @@ static void broker_tries(struct model *md, struct deletion_history *wi, const st
 static void controller_tries(struct model *md, struct deletion_history *wi)
 {
 	const struct cluster *cl = &md->cl;
-	int64_t apart = cl->zk.controller_since.ms - md->epoch_written.ms;
+	int64_t apart = cl->zk.controller_since.ms - md->cl.zk.epoch_written.ms;
 	bool is_known = cl->controller_fact.know == KNOW_PRESENT && cl->controller_fact.source == SOURCE_ZOOKEEPER &&
 		apart > -SAME_ELECTION_MS && apart < SAME_ELECTION_MS;
 
-	if (wi->marked.ms != 0 && md->epoch_written.ms > wi->marked.ms)
-		model_history_attempt(md, wi, HISTORY_CONTROLLER, is_known ? cl->controller.broker : BROKER_NONE, md->epoch_written);
+	if (wi->marked.ms != 0 && md->cl.zk.epoch_written.ms > wi->marked.ms)
+		model_history_attempt(md, wi, HISTORY_CONTROLLER, is_known ? cl->controller.broker : BROKER_NONE, md->cl.zk.epoch_written);
 }
 
 /* All that came since the marker, as far as it is known. */

@@ -49,7 +49,6 @@ struct model {
 	mono_ms seen_mono;
 	uint8_t source;           /* of that event */
 	bool was_read;            /* the first reading was complete before that event */
-	wall_ms epoch_written;    /* mtime of /controller_epoch; {0} unknown */
 	struct grace grace;
 	wall_ms history_due;      /* when time alone changes a history; {0}: none */
 };

@@ -470,6 +470,8 @@ void model_state(struct model *md, struct event *ev)
 	if (ev->stat.mzxid > tp->states_zxid)
 		tp->states_zxid = ev->stat.mzxid;
 	partition_take_state(pt, ev);
+	if (pt->controller_epoch > tp->states_epoch)
+		tp->states_epoch = pt->controller_epoch;
 	model_reported_meets_state(pt);
 	model_grace_state(md, tp, pt);
 	model_judge(md, tp, pt, &tu);

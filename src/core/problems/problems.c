@@ -116,6 +116,8 @@ void problems_see(struct problems *tr, const struct sighting *si, const char *fm
 		fo = found_new(tr, si, key.s);
 	fo->is_seen = true;
 	fo->hold = si->hold != 0 ? si->hold : rule->hold;
+	if (si->is_certain)
+		fo->hold = 0;
 	if (si->since.ms != 0) {
 		fo->since = si->since;
 		fo->since_exact = si->since_exact;
@@ -214,6 +216,17 @@ static void scan_group(const struct problem_scan *scan, enum problem_group group
 	}
 }
 
+static bool has_found(const struct problems *tr, enum problem_kind kind)
+{
+	struct map_iter it = map_iter(tr->by_key);
+	void *p;
+
+	while (map_next(&it, NULL, &p))
+		if (((struct found *)p)->kind == kind && ((struct found *)p)->is_ripe)
+			return true;
+	return false;
+}
+
 /* A new controller takes up what the one before left, and says its own. */
 static void read_transitions(struct problems *tr, const struct cluster *cl)
 {
@@ -225,7 +238,8 @@ static void read_transitions(struct problems *tr, const struct cluster *cl)
 		flaps_take(&tr->flaps, cl, next, tr->mono);
 		if (is_election || next->kind == TRANSITION_GAP)
 			restart_all(tr, true);
-		if (next->kind == TRANSITION_CONTROLLER_EPOCH && next->before.number >= 0)
+		/* The repair of an epoch that is too low raises it without elections. */
+		if (next->kind == TRANSITION_CONTROLLER_EPOCH && next->before.number >= 0 && !has_found(tr, PROBLEM_EPOCH_BEHIND))
 			storm_add_rises(&tr->storm, (int64_t)next->after.number - next->before.number, tr->mono);
 	}
 }
@@ -271,7 +285,7 @@ static void freeze(struct problems *tr, const struct cluster *cl)
 
 static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t bits)
 {
-	struct problem_scan scan = { tr, cl, tr->now, &tr->storm, &tr->n_idle, &tr->flaps };
+	struct problem_scan scan = { tr, cl, tr->now, &tr->storm, &tr->n_idle, &tr->flaps, tr->mono };
 
 	if (tr->is_frozen) {
 		restart_all(tr, false);

@@ -216,6 +216,7 @@ void scan_topics(const struct problem_scan *scan)
 	bool uses_ids = kafka_assigns_topic_ids(cl);
 
 	scan_elections(scan);
+	scan_epoch(scan);
 	for (size_t i = 0; behaviour_of(cl)->has_znodes && i < cl->n_topics; i++) {
 		scan_topic(scan, cl->topics[i]);
 		if (cl->topics[i]->former_id != NULL || (uses_ids && cl->topics[i]->topic_id == NULL))

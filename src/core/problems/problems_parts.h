@@ -77,6 +77,7 @@ struct sighting {
 	int32_t answers;     /* how many had it in a row, where the model counts them; 0: counted here */
 	dur_ms hold;         /* 0: as the rule says */
 	bool is_recent;      /* its node was just written, so it isn't suspected before its hold time is over */
+	bool is_certain;     /* routine work can't explain it, so it has no hold time */
 	bool is_harmless;    /* not critical, though its kind is */
 	const struct problem_advice *advice; /* static; NULL: as the rule has it. Those with the same `mends` are joined */
 	const char *plan;    /* for the command: entries of a reassignment, as problems_plan writes them, or the data of a node; NULL: none */
@@ -159,12 +160,14 @@ struct problem_scan {
 	const struct storm *storm;
 	size_t *n_idle;       /* entries of /admin/reassign_partitions that nothing ran at the last look */
 	const struct flaps *flaps;
+	mono_ms mono;
 };
 void scan_flaps(const struct problem_scan *scan);
 void scan_reassign(const struct problem_scan *scan);
 void scan_cluster(const struct problem_scan *scan);
 void scan_next_election(const struct problem_scan *scan); /* a part of scan_cluster */
 void scan_elections(const struct problem_scan *scan); /* a part of scan_topics */
+void scan_epoch(const struct problem_scan *scan);     /* a part of scan_topics */
 void scan_configs(const struct problem_scan *scan);
 void scan_controller(const struct problem_scan *scan); /* a part of scan_cluster */
 void scan_topics(const struct problem_scan *scan);

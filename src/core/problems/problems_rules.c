@@ -119,6 +119,11 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			.command = "{zk-shell} set /controller_epoch NUMBER",
 		},
 	},
+	[PROBLEM_EPOCH_BEHIND] = {
+		.name = "controller epoch too low", .names = "controller epochs too low", .group = GROUP_TOPICS, .is_poison = true,
+		.hold = 5 * SECOND, .causes = KIND(NO_ELECTION),
+		.advice = { "", "", .command = NULL },
+	},
 	[PROBLEM_ELECTION_TYPE] = {
 		.name = "leader election request that Kafka can't read", .names = "leader election requests that Kafka can't read", .group = GROUP_CLUSTER,
 		.is_poison = true, .causes = KIND(ELECTION_STORM),

@@ -24,6 +24,7 @@
 static const char tree[] = "/brokers/ids/1\t" BROKER "\n"
 			   "/brokers/ids/2\t" BROKER "\n"
 			   "/controller\t{\"version\":1,\"brokerid\":1,\"timestamp\":\"1\"}\n"
+			   "/controller_epoch\t1\n"
 			   "/admin/delete_topics\t\n"
 			   "/brokers/topics/a\t{\"version\":1,\"partitions\":{\"0\":[1,2]}}\n"
 			   "/brokers/topics/a/partitions/0/state\t" STATE("1,2") "\n";
