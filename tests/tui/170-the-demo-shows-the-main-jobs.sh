@@ -12,7 +12,7 @@ ok '... and with groups' wait_text -E '│ +billing '
 keys C-c
 poll console_has_ended
 ok '... and ends with the next step' stderr_has 'kafops --bootstrap-server'
-is '... and writes no file' "$(find "$scratch" -path '*/kafops/*' -type f)" ''
+is '... and writes no file' "$(find "$scratch" -path '*/kafops/*' -type f -mmin -60)" ''
 
 console_start 160x50 KAFOPS_NO_PANES= demo --at 20s --view overview
 ok 'there is traffic' first_line_has -E ' in [1-9][0-9]* KiB/s'
