@@ -298,6 +298,8 @@ libcore_a_SOURCES = \
 	src/core/health/thresholds.c \
 	src/core/health/transients.c \
 	src/core/health/whatif.c \
+	src/core/health/whatif_leader.c \
+	src/core/health/whatif_survey.h \
 	src/core/model/model.c \
 	src/core/model/model_assignments.c \
 	src/core/model/model_attempts.c \

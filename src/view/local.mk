@@ -2,6 +2,7 @@
 # One file per line, sorted.
 libview_a_SOURCES = \
 	include/view/brokers/comparison_text.h \
+	include/view/brokers/whatif_consent.h \
 	include/view/brokers/whatif_text.h \
 	include/view/changes/appraisal_text.h \
 	include/view/changes/batch_command.h \
@@ -77,6 +78,7 @@ libview_a_SOURCES = \
 	src/view/brokers/dir_fillers.h \
 	src/view/brokers/dir_list.c \
 	src/view/brokers/dir_replica_list.c \
+	src/view/brokers/whatif_consent.c \
 	src/view/brokers/whatif_list.c \
 	src/view/brokers/whatif_text.c \
 	src/view/changes/appraisal_text.c \

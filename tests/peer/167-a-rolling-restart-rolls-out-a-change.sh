@@ -42,7 +42,31 @@ accepts_listener=$(printed_option)
 is '... and the printed option lets it finish' "$(roll_out listeners=PLAIN://:1 "$accepts_listener")" '0 [1 2 3]'
 is 'a new listener needs no option' "$(roll_out listeners=PLAIN://:1,TLS://:2,SASL://:3)" '0 [1 2 3]'
 
+# refuse REQUEST...: the login lacks the right for these requests.
+refuse()
+{
+    local request
+    for request; do inject "{request: \"$request\", fail: $([ "$request" = configs ] && echo 29 || echo 31)}"; done
+}
+for is_kraft in false true; do
+    given "{kraft: $is_kraft}"
+    for requests in 'settings configs' 'settings configs dirs reassignments quorum'; do
+        # shellcheck disable=SC2086  # several words
+        refuse $requests
+        is "KRaft $is_kraft: without $requests, the loop ends at once" "$(roll_out num.io.threads=4 "--wait --for 10s")" '5 []'
+        ok '... and names a right' warns DESCRIBE_CONFIGS
+        few_rights=$(printed_option)
+        is '... and the printed option lets it finish' "$(roll_out num.io.threads=4 "$few_rights")" '0 [1 2 3]'
+        no_faults
+    done
+done
+given '{kraft: false}'
+
 given '{topics: {clips: {partitions: {"0": {isr: [2, 1]}}}}}'
+refuse settings configs
+is 'without a min ISR, the loop waits for all replicas' "$(roll_out num.io.threads=4 "$few_rights")" '5 []'
+ok '... and names the broker' warns 'Wait until broker 3 has caught up'
+no_faults
 is 'neither option accepts a partition under min ISR' \
     "$(roll_out log.retention.bytes=1000000 "$accepts_loss $accepts_listener")" '3 []'
 done_testing

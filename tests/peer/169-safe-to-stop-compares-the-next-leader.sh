@@ -25,12 +25,29 @@ verdict()
         safe-to-stop "$@"
 }
 prints() { grep -q -- "$1" <(alone safe-to-stop "${@:2}" 2>&1); }
-readonly safe='0 "safe"' loses='3 "never data-loss"' unreachable='3 "never no-listener"'
+# with_printed ARG...: the verdict with the options that kafops prints for these arguments.
+with_printed()
+{
+    local options
+    options=$(alone safe-to-stop "$@" | sed -n 's/^\(If you\|To accept\) .*, use //p')
+    echo "$options: $(eval "verdict $1 $options")"
+}
+readonly unknown='5 "unknown"' safe='0 "safe"' loses='3 "never data-loss"' unreachable='3 "never no-listener"'
 
 is 'brokers that are alike are safe, without a query for offsets' "$(verdict 1) $(requests offsets)" "$safe 0"
+inject '{request: "offsets", fail: 29}'
+is '... so they need no right to read offsets' "$(verdict 1)" "$safe"
+no_faults
+is 'a mistyped check is wrong usage' "$(answer_of . safe-to-stop 1 --accept unchecked:setings)" '2 '
+ok '... and the answer has the values' warns 'no value "unchecked:setings". Write unchecked:settings'
+for item in clip listener:TSL; do
+    ok "--accept $item, which matches nothing, is named" prints "\"$item\" matches no topic" 1 --accept "clips,$item"
+done
+verdict 1 --accept clips,listener:TLS,unchecked:offsets >/dev/null
+is '... unlike names that exist' "$(jq -c .warnings "$scratch/answer.log")" '[]'
 
 setting 2 log.retention.bytes=1000000
-is 'a next leader that keeps fewer bytes is not safe' "$(verdict 1 --wait)" "$loses"
+is 'a next leader that keeps fewer bytes is not safe' "$(verdict 1 --wait --for 1m)" "$loses"
 ok '... with the amount, the cause and the option' \
     warns 'about 500 of 600 records.*log.retention.bytes=1000000.*--accept-data-loss'
 ok '... and the cure' prints 'kafops plan --demote 2 --topic clips$' 1
@@ -44,35 +61,65 @@ clips '{isr: [1, 2]}'
 is '... which is worth waiting for' "$(verdict 1)" '3 "wait data-loss"'
 clips '{replicas: [1, 2, 3], isr: null}'
 inject '{request: "offsets", fail: 29}'
-is 'a login that may not read offsets gets the earlier answer' "$(verdict 1)" "$safe"
-ok '... with a note' warns 'Retention on broker 2 can delete up to'
+is 'a loss that the login may not count is not safe' "$(verdict 1 --wait --for 1m)" "$loses"
+ok '... and has its size' warns 'Retention on broker 2 can delete up to 4.8 MiB'
+is '... and is no missing check' "$(verdict 1 --accept unchecked:offsets)" "$loses"
+is '... and the printed option continues' "$(with_printed 1)" "--accept-data-loss: $safe"
+no_faults
+setting 2 log.retention.hours=1
+inject '{request: "offsets", fail: 29}'
+is 'a shorter time is a loss too, if the login may not count it' "$(verdict 1 --wait --for 1m)" "$loses"
 no_faults
 inject '{request: "offsets", fail: 6}'
-is 'offsets that fail for another reason are not safe' "$(verdict 1)" '5 "unknown"'
-ok '... and the answer says why' prints 'clips would lose records, because a query' 1
-is '... unless the loss is accepted' "$(verdict 1 --accept-data-loss)" "$safe"
+is '... but a failed count is worth waiting for' "$(verdict 1)" '3 "wait data-loss"'
+is '... and the printed option continues' "$(with_printed 1)" "--accept-data-loss: $safe"
 no_faults
 clips '{withholds_end: true}'
-is '... nor do they become safe between two rounds' "$(verdict 1 --wait --for 7s)" '5 "unknown"'
+is '... and it is not safe between two rounds' "$(verdict 1 --wait --for 4s)" '4 "wait data-loss"'
 clips '{withholds_end: false}'
 inject '{broker: 2, drop: true}'
-ok 'an unreachable replica that may lead next is a note' prints 'Not checked: whether broker 2 keeps fewer' 1
+is 'an unreachable replica that may lead next is unknown' "$(verdict 1)" "$unknown"
+ok '... and is named' warns 'broker 2 are unknown: it doesn.t answer, and leads next'
 no_faults
+setting 2 log.retention.bytes=1000000
 inject '{request: "offsets", hold: true}'
 is 'offsets that are still to come are not safe' "$(verdict 1 --timeout 2s)" '5 "unknown"'
 no_faults
 given '{kraft: true, topics: {clips: {configs: {"min.insync.replicas": "1"}}}}'
 inject '{request: "settings", broker: 2, fail: 31}'
-is 'a login that may not read settings gets the earlier answer' "$(verdict 1)" "$safe"
-ok '... with a note' warns 'Not checked: whether the brokers. defaults differ'
+is 'a login that may not read settings gets no verdict, and --wait returns' "$(verdict 1 --wait --for 1m)" "$unknown"
+ok '... with the right' warns 'settings of broker 2 are unknown: .*DESCRIBE_CONFIGS on the cluster'
+for option in --accept-data-loss '--accept=.*' --accept=unchecked:offsets; do
+    is "... and $option doesn't skip the check" "$(verdict 1 "$option")" "$unknown"
+done
+is '... but the printed option does' "$(with_printed 1)" "--accept unchecked:settings: $safe"
+ok '... and the answer says so' warns 'You accept unchecked:settings'
+is '... and a follower needs no settings' "$(verdict 3)" "$safe"
+no_faults
+inject '{request: "settings", broker: 3, fail: 31}'
+given '{topics: {clips: {partitions: {"1": {replicas: [1, 3, 2]}}}}}'
+is 'that option accepts no known loss' "$(verdict 1 --accept unchecked:settings)" "$loses"
+is '... so kafops prints both' "$(with_printed 1)" "--accept-data-loss --accept unchecked:settings: $safe"
+given '{topics: {clips: {partitions: {"1": null}}}}'
+no_faults
+inject '{request: "configs", subject: "clips", fail: 29}'
+is "an unreadable topic config doesn't hide a shorter retention" "$(verdict 1 --accept unchecked:settings)" "$loses"
 no_faults
 given '{kraft: false}'
 
 setting 2 log.retention.minutes=4
 is 'a next leader that keeps records for less time is not safe' "$(verdict 1)" "$loses"
-for difference in log.retention.hours=1 log.cleanup.policy=compact,delete message.max.bytes=1000; do
+for policy in compact compact,delete; do
+    setting 2 log.cleanup.policy=$policy
+    is "nor is a next leader with the policy $policy" "$(verdict 1 --wait --for 1m)" "$loses"
+done
+is '... and the printed option continues' "$(with_printed 1)" "--accept-data-loss: $safe"
+given '{topics: {clips: {configs: {"cleanup.policy": "delete"}}}}'
+is '... but a topic with its own policy is safe' "$(verdict 1)" "$safe"
+given '{topics: {clips: {configs: {"*": null}}}}'
+for difference in log.retention.hours=1 message.max.bytes=1000; do
     setting 2 "$difference"
-    is "$difference has no counted loss" "$(verdict 1)" "$safe"
+    is "$difference deletes no record" "$(verdict 1)" "$safe"
     ok '... and is a note' warns "$difference, unlike broker 1"
 done
 
@@ -89,15 +136,19 @@ for config in '"cleanup.policy": "compact"' '"remote.storage.enable": "true"' '"
 done
 
 inject '{request: "offsets", fail: 29}'
-is '... or the login may not read offsets' "$(verdict 1)" "$safe"
-ok '... which is a note' warns 'Not checked: whether broker 2 has already deleted records'
+is 'a smaller replica is unknown if the login may not read offsets' "$(verdict 1 --wait --for 1m)" "$unknown"
+ok '... and the answer names the right' warns 'smaller replica of topic clips.*needs DESCRIBE on the topic'
+is "... and --accept-data-loss doesn't skip the check" "$(verdict 1 --accept-data-loss)" "$unknown"
+is '... but the printed option does' "$(with_printed 1)" "--accept unchecked:offsets: $safe"
 no_faults
+is '... which accepts no loss that the offsets show' "$(verdict 1 --accept unchecked:offsets)" "$loses"
 inject '{request: "offsets", broker: 2, fail: 6}'
-is "the follower's own failure is not safe" "$(verdict 1)" '5 "unknown"'
+is "the follower's own failure is unknown too" "$(verdict 1)" "$unknown"
 no_faults
 inject '{request: "dirs", broker: 2, fail: 31}'
-is 'unknown sizes are a note' "$(verdict 1)" "$safe"
-ok '... which names the broker' warns 'log dirs of broker 2 are unknown'
+is 'so are unknown sizes' "$(verdict 1 --wait --for 1m)" "$unknown"
+ok '... with the broker and the right' warns 'log dirs of broker 2 are unknown: .*DESCRIBE on the cluster'
+is '... and the printed option continues' "$(with_printed 1)" "--accept unchecked:log-dirs: $safe"
 no_faults
 
 clips '{logs: null}'

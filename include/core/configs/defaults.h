@@ -21,6 +21,8 @@ void defaults_free(struct broker_defaults **pp);
 bool defaults_are_known(const struct broker_defaults *all, int32_t broker);
 /* Any two brokers differ in any setting. */
 bool defaults_differ(const struct broker_defaults *all);
+/* The listeners of all brokers, in capitals. NULL after the last. */
+const char *defaults_listener_at(const struct broker_defaults *all, int at);
 /* The topic's own value, or else the broker's default. -1: unknown. INT64_MAX: no limit. */
 int64_t default_in_force(const struct broker_defaults *all, const struct topic *tp, int32_t broker,
 	enum default_id id);

@@ -26,6 +26,12 @@ enum harm {
 
 #define UNCHECKED_SETTINGS "unchecked:settings"
 #define UNCHECKED_OFFSETS "unchecked:offsets"
+#define UNCHECKED_LOG_DIRS "unchecked:log-dirs"
+#define UNCHECKED_CONTROLLER "unchecked:controller"
+#define UNCHECKED_TOPICS "unchecked:topics"
+
+enum { UNCHECKED_VALUES = 5 };
+extern const char *const unchecked_values[UNCHECKED_VALUES];
 
 /* A printed --accept lists at most this many names. */
 enum { HARM_NAMES_LISTED = 20 };

@@ -4,9 +4,9 @@
 #define CORE_HEALTH_WHATIF_H
 
 #include "core/cluster/cluster.h"
+#include "core/harm/harm.h"
 #include "core/needs/need.h"
 
-struct pattern;
 struct policy;
 struct problems;
 
@@ -50,9 +50,30 @@ enum stop_doubt {
 	/* From here on, a harmful effect still makes the verdict "wait" or "never". */
 	STOP_NO_CONTROLLER,
 	STOP_CRITICAL_PROBLEM,
-	STOP_NO_OFFSETS, /* which would count the records that a next leader lacks */
-	STOP_PENDING,    /* an answer is still to come */
+	STOP_UNPROBED_CONTROLLER, /* it may hang */
+	STOP_SHORT_ISR,           /* of a partition whose min ISR is accepted as unknown */
+	/* These four would show whether a next leader keeps fewer records. */
+	STOP_NO_SETTINGS,
+	STOP_NO_CONFIG,
+	STOP_NO_SIZES,
+	STOP_NO_OFFSETS,
+	STOP_PENDING, /* an answer is still to come */
 	STOP_NO_DOUBT
+};
+
+struct whatif_doubt {
+	enum stop_doubt kind;
+	int32_t node;      /* BROKER_NONE: none in particular */
+	const char *topic; /* may be NULL */
+	const char *why;   /* a source's own words; may be NULL */
+	bool is_lasting;
+};
+
+/* A check that the verdict needs, but whose query is refused or has failed. */
+struct stop_gap {
+	const char *name; /* an UNCHECKED_ value */
+	struct whatif_doubt doubt;
+	bool is_accepted;
 };
 
 /* One effect on one partition. A partition can have several. */
@@ -67,7 +88,7 @@ struct effect {
 	int32_t min_isr_setting;     /* which more replicas would bring into force */
 	bool is_lasting;             /* waiting doesn't help */
 	bool is_accepted;
-	int64_t lost_records; /* of EFFECT_DATA_LOSS */
+	int64_t lost_records; /* of EFFECT_DATA_LOSS; -1: unknown */
 	const char *loss;     /* the same in words, with the cause */
 	const char *listener; /* of EFFECT_NO_LISTENER; NULL: the listener that kafops uses */
 };
@@ -84,10 +105,9 @@ struct stop_question {
 	const struct problems *problems; /* may be NULL */
 	const struct policy *policy;     /* may be NULL */
 	struct ids nodes;
-	struct pattern *accepted; /* topics; may be NULL */
+	struct consent consent;
 	mono_ms since; /* "safe" needs Metadata and fetches of voters from this time on */
-	bool accepts_loss;
-	bool is_live; /* the caller declares whatif_offsets_need, so missing facts are to come */
+	bool is_live;  /* the caller declares whatif_offsets_need, so missing facts are to come */
 };
 
 /* Has no pointer into the cluster. */
@@ -96,22 +116,23 @@ struct whatif {
 	struct effect *effects; /* by topic, partition and kind */
 	size_t n, cap;
 
-	enum stop_doubt doubt;
-	int32_t doubt_node;      /* BROKER_NONE: none in particular */
-	const char *doubt_topic; /* may be NULL */
-	const char *doubt_why;   /* a source's own words; may be NULL */
-	bool is_doubt_lasting;
+	struct whatif_doubt doubt;
+	struct stop_gap gaps[UNCHECKED_VALUES]; /* one for each name */
+	size_t n_gaps;
+	bool doubts_only_gaps; /* some aren't accepted, and consent for them ends all doubt */
+	/* The gaps, and each harm that is accepted or that waiting may not end. */
+	struct harms to_accept;
 
 	/* What the harmful effects that don't last are waiting for. */
 	struct ids to_start, to_sync;
-	bool awaits_moves;
+	bool awaits_moves, awaits_count;
 
-	/* About the next leaders: harmless differences, and what kafops couldn't check. */
+	/* About the next leaders: differences that cost no records and stop no known client. */
 	const char **notes;
 	size_t n_notes, cap_notes;
 	struct counted_log *logs; /* sorted */
 	size_t n_logs, cap_logs;
-	bool awaits_offsets;
+	bool awaits_offsets, awaits_brokers;
 
 	struct arena *ar;
 };
@@ -133,6 +154,9 @@ enum know whatif_restart_harms(const struct cluster *cl, const struct topic *tp)
  */
 const char **whatif_topics(const struct cluster *cl, const struct ids *nodes, size_t *n);
 
+/* Whether the verdict lacks a check that waiting won't bring, and that isn't accepted. */
+bool whatif_lacks_right(const struct whatif *wi);
+
 static inline bool effect_blocks(const struct effect *effect)
 {
 	return effect->kind < EFFECT_AT_MIN_ISR && !effect->is_accepted;
@@ -147,7 +171,7 @@ static inline bool effect_is_of_next_leader(const struct effect *effect)
 static inline bool whatif_needs_recent(const struct whatif *wi)
 {
 	return wi->verdict == STOP_SAFE ||
-		(wi->verdict == STOP_UNKNOWN && wi->doubt == STOP_PENDING);
+		(wi->verdict == STOP_UNKNOWN && wi->doubt.kind == STOP_PENDING);
 }
 
 const char *effect_name(enum effect_kind kind);           /* "under-min-isr" */

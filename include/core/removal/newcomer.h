@@ -22,6 +22,8 @@ struct newcomer_loss {
 
 /* LOSS_NONE also if the topic's config or a broker's settings are unknown. */
 struct newcomer_loss newcomer_loss_of(const struct newcomer *nc);
+/* The same, but an unknown topic config counts as one that doesn't protect the records. */
+struct newcomer_loss newcomer_worst_loss_of(const struct newcomer *nc);
 /* The amount and its cause, without the partition's name. */
 const char *newcomer_loss_text(
 	const struct newcomer *nc, const struct newcomer_loss *loss, struct arena *ar);

@@ -12,14 +12,12 @@ struct whatif_text {
 	const char *harm;     /* the effects that block the stop */
 	const char *cause;    /* why a next leader does harm */
 	const char *advice;
-	const char *accept; /* more advice, only for the command */
 	const char *rest; /* the harmless and the accepted effects */
+	const char *skipped; /* the checks that the operator does without */
 	const char *down; /* the brokers that count as stopped */
 };
 
 struct whatif_text whatif_text_of(
 	const struct stop_question *question, const struct whatif *wi, struct arena *ar);
-/* The --accept for a restart of all brokers, one at a time. It needs the configs of all topics. */
-const char *whatif_restart_advice(const struct stop_question *question, struct arena *ar);
 
 #endif

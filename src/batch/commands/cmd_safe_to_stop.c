@@ -8,6 +8,7 @@
 #include "core/cluster/types/id_list.h"
 #include "core/pattern/pattern.h"
 #include "core/traffic/traffic.h"
+#include "view/brokers/whatif_consent.h"
 #include "view/brokers/whatif_text.h"
 
 static const char *const fields[] = { "topic", "partition", "effect", "leader", "next_leader",
@@ -40,31 +41,52 @@ static void put_line(struct strbuf *out, const char *text)
 
 static void put_verdict(struct strbuf *out, const struct stop_job *stop)
 {
+	const struct whatif *wi = &stop->wi;
+
 	put_line(out, stop->text.headline);
-	put_line(out, stop->text.doubt);
+	if (wi->verdict == STOP_UNKNOWN)
+		put_line(out, stop->text.doubt);
 	put_line(out, stop->text.harm);
 	put_line(out, stop->text.cause);
+	if (wi->verdict != STOP_UNKNOWN)
+		put_line(out, stop->text.doubt);
 	put_line(out, stop->text.advice);
-	put_line(out, stop->text.accept);
-	if (*stop->text.accept)
-		put_line(out, whatif_restart_advice(&stop->question, stop->wi.ar));
+	put_line(out, whatif_unmatched_text(&stop->question, wi, wi->ar));
+	put_line(out, whatif_consent_advice(&stop->question, wi, wi->ar));
+	put_line(out, whatif_restart_advice(&stop->question, wi, wi->ar));
 	put_line(out, stop->text.down);
 	put_line(out, stop->text.rest);
-	for (size_t i = 0; i < stop->wi.n_notes; i++)
-		put_line(out, stop->wi.notes[i]);
+	put_line(out, stop->text.skipped);
+	for (size_t i = 0; i < wi->n_notes; i++)
+		put_line(out, wi->notes[i]);
 }
 
-/* The items have no field for an amount, a listener or a note. */
-static void warn_of_next_leaders(struct batch_job *job)
+static void warn(struct batch_job *job, const char *text)
+{
+	if (*text)
+		batch_warn(job, "%s", text);
+}
+
+/* The items have no field for an amount, a listener, a doubt, an option or a note. */
+static void warn_of_verdict(struct batch_job *job)
 {
 	const struct stop_job *stop = job->stop;
+	const struct whatif *wi = &stop->wi;
+	bool is_only_outage = !*stop->text.cause && !*stop->text.doubt;
 
-	if (*stop->text.cause)
-		batch_warn(job, "%s", stop->text.cause);
-	if (*stop->text.cause && *stop->text.accept)
-		batch_warn(job, "%s", stop->text.accept);
-	for (size_t i = 0; i < stop->wi.n_notes; i++)
-		batch_warn(job, "%s", stop->wi.notes[i]);
+	warn(job, stop->text.cause);
+	if (wi->verdict == STOP_UNKNOWN && job->failure && wi->doubt.kind <= STOP_UNREACHED)
+		warn(job, job->failure);
+	if (wi->verdict == STOP_UNKNOWN)
+		batch_warn(job, "%s %s", stop->text.doubt, stop->text.advice);
+	else if (wi->verdict != STOP_SAFE)
+		warn(job, stop->text.doubt);
+	warn(job, whatif_unmatched_text(&stop->question, wi, wi->ar));
+	if (!is_only_outage)
+		warn(job, whatif_consent_advice(&stop->question, wi, wi->ar));
+	warn(job, stop->text.skipped);
+	for (size_t i = 0; i < wi->n_notes; i++)
+		warn(job, wi->notes[i]);
 }
 
 static void put_rest(void *ctx, struct printer *pr)
@@ -107,7 +129,7 @@ static bool prepare(struct batch_job *job, struct err *err)
 	struct stop_job *stop = job->stop = mem_zalloc(sizeof(*stop));
 
 	stop->question.policy = &opt->policy;
-	stop->question.accepts_loss = opt->accepts_loss;
+	stop->question.consent.accepts_loss = opt->accepts_loss;
 	job->stream = (struct item_stream){
 		.ctx = job, .load = load, .put_rest = put_rest, .fields = batch_fields(job)
 	};
@@ -122,8 +144,10 @@ static bool prepare(struct batch_job *job, struct err *err)
 			STR_QUOTE(opt->nodes, 80));
 	if (opt->watch_for > 0 && !opt->wait)
 		return err_set(err, ERR_USAGE, "--for needs --wait");
-	stop->question.accepted = plan_accepted_new(&opt->plan);
-	return true;
+	if (!opt->plan.accept)
+		return true;
+	stop->question.consent.pattern = consent_pattern_new(opt->plan.accept, err);
+	return stop->question.consent.pattern != NULL;
 }
 
 static void release(struct batch_job *job)
@@ -131,7 +155,7 @@ static void release(struct batch_job *job)
 	if (!job->stop)
 		return;
 	ids_fini(&job->stop->question.nodes);
-	pattern_free(&job->stop->question.accepted);
+	pattern_free(&job->stop->question.consent.pattern);
 	whatif_fini(&job->stop->wi);
 	mem_free(&job->stop);
 }
@@ -141,9 +165,9 @@ static bool misses_topic(const struct batch_job *job)
 {
 	const struct whatif *wi = &job->stop->wi;
 
-	if (wi->doubt != STOP_NO_MIN_ISR)
+	if (wi->doubt.kind != STOP_NO_MIN_ISR)
 		return false;
-	const struct topic *tp = cluster_topic_find(job->cl, wi->doubt_topic);
+	const struct topic *tp = cluster_topic_find(job->cl, wi->doubt.topic);
 
 	return tp && tp->config_asked.ms && tp->config_fact.know == KNOW_UNKNOWN;
 }
@@ -156,10 +180,10 @@ static void ask_again(struct batch_job *job)
 
 	batch_date_answer(job);
 	whatif_update(&stop->wi, &stop->question);
-	if ((stop->wi.doubt == STOP_UNLISTED || misses_topic(job)) && !stop->unlisted_at.ms)
+	if ((stop->wi.doubt.kind == STOP_UNLISTED || misses_topic(job)) && !stop->unlisted_at.ms)
 		stop->unlisted_at = job->mono;
 	mono_ms awaited = whatif_awaits_metadata_from(&stop->wi, &stop->question);
-	bool advises_restart = stop->wi.verdict == STOP_NEVER && job->opt->output != OUTPUT_JSON;
+	bool advises_restart = whatif_offers_consent(&stop->wi) && job->opt->output != OUTPUT_JSON;
 	const char **topics =
 		whatif_topics(job->cl, advises_restart ? NULL : &stop->question.nodes, &n);
 
@@ -182,13 +206,14 @@ static void ask_again(struct batch_job *job)
 static bool rechecks_unlisted(const struct batch_job *job)
 {
 	const struct stop_job *stop = job->stop;
-	const struct broker *br = cluster_broker_find(job->cl, stop->wi.doubt_node);
+	const struct broker *br = cluster_broker_find(job->cl, stop->wi.doubt.node);
 	bool awaits_metadata =
 		evidence_since(job->cl, EVIDENCE_SOURCE, stop->unlisted_at).gap == GAP_PENDING;
 
 	if (misses_topic(job))
 		return awaits_metadata;
-	if (stop->wi.doubt != STOP_UNLISTED || !br || cluster_broker_accepts(br) != KNOW_PRESENT)
+	if (stop->wi.doubt.kind != STOP_UNLISTED || !br ||
+		cluster_broker_accepts(br) != KNOW_PRESENT)
 		return false;
 	return br->disks_asked.ms < stop->unlisted_at.ms || awaits_metadata;
 }
@@ -198,28 +223,34 @@ static bool is_reading(const struct batch_job *job)
 {
 	const struct whatif *wi = &job->stop->wi;
 
-	if (wi->doubt == STOP_STALE || wi->doubt == STOP_UNREACHED)
+	if (wi->doubt.kind == STOP_STALE || wi->doubt.kind == STOP_UNREACHED)
 		return false;
 	if (rechecks_unlisted(job) || wi->awaits_offsets)
+		return true;
+	if (wi->awaits_brokers && whatif_offers_consent(wi))
 		return true;
 	if (session_count_configs(job->world.ss, job).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
 		return true;
 	return wi->verdict == STOP_UNKNOWN &&
-		(wi->doubt == STOP_PENDING || wi->doubt == STOP_LAGGING);
+		(wi->doubt.kind == STOP_PENDING || wi->doubt.kind == STOP_LAGGING);
 }
 
 static bool may_become_safe(const struct whatif *wi)
 {
-	return wi->verdict == STOP_WAIT || (wi->verdict == STOP_UNKNOWN && !wi->is_doubt_lasting);
+	if (wi->verdict != STOP_UNKNOWN)
+		return wi->verdict == STOP_WAIT;
+	if (wi->doubts_only_gaps)
+		return !whatif_lacks_right(wi);
+	return !wi->doubt.is_lasting;
 }
 
 static void say_waiting(struct batch_job *job)
 {
 	struct whatif_text text = whatif_text_of(&job->stop->question, &job->stop->wi, job->ar);
+	const char *why = job->stop->wi.verdict == STOP_UNKNOWN ? text.doubt : text.harm;
 
-	batch_say(arena_printf(
-		job->ar, "waiting. %s %s", *text.doubt ? text.doubt : text.harm, text.advice));
+	batch_say(arena_printf(job->ar, "waiting. %s %s", why, text.advice));
 	arena_clear(job->ar);
 }
 
@@ -257,7 +288,7 @@ static int safe_to_stop(struct batch_job *job)
 	if (job->opt->output == OUTPUT_TABLE)
 		prepare_table(job);
 	if (job->opt->output == OUTPUT_JSON)
-		warn_of_next_leaders(job);
+		warn_of_verdict(job);
 	if (job->loop.signal)
 		return exit_status_of_signal(job->loop.signal);
 	if (stop->wi.verdict == STOP_SAFE)
@@ -265,11 +296,7 @@ static int safe_to_stop(struct batch_job *job)
 	if (stop->wi.verdict != STOP_UNKNOWN)
 		return stop->wi.verdict == STOP_WAIT && job->opt->wait ? EXIT_IN_PROGRESS
 								       : EXIT_REFUSED;
-	if (job->opt->output == OUTPUT_JSON && job->failure && stop->wi.doubt <= STOP_UNREACHED)
-		batch_warn(job, "%s", job->failure);
-	if (job->opt->output == OUTPUT_JSON)
-		batch_warn(job, "%s %s", stop->text.doubt, stop->text.advice);
-	return stop->wi.doubt == STOP_UNKNOWN_ID ? EXIT_FAILED : EXIT_SOME_FAILED;
+	return stop->wi.doubt.kind == STOP_UNKNOWN_ID ? EXIT_FAILED : EXIT_SOME_FAILED;
 }
 
 const struct batch_command cmd_safe_to_stop = { .entity = &whatif_list,

@@ -206,6 +206,11 @@ bool defaults_differ(const struct broker_defaults *all)
 	return all->differing != 0;
 }
 
+const char *defaults_listener_at(const struct broker_defaults *all, int at)
+{
+	return at < all->n_listeners ? all->listeners[at] : NULL;
+}
+
 static const char *override_of(const struct topic *tp, enum default_id id)
 {
 	return rules[id].topic_key ? kafka_config_find(&tp->config, rules[id].topic_key) : NULL;

@@ -9,6 +9,9 @@
 #include "base/str.h"
 #include "core/pattern/pattern.h"
 
+const char *const unchecked_values[UNCHECKED_VALUES] = { UNCHECKED_SETTINGS, UNCHECKED_OFFSETS,
+	UNCHECKED_LOG_DIRS, UNCHECKED_CONTROLLER, UNCHECKED_TOPICS };
+
 /* ---- the rule ---- */
 
 static bool is_item(const char *item, const char *value)
@@ -49,20 +52,26 @@ bool harm_stops(enum harm harm, const char *name, const struct consent *consent)
 	return !pattern_matches(consent->pattern, name);
 }
 
+static bool is_unchecked_value(const char *item)
+{
+	for (size_t i = 0; i < UNCHECKED_VALUES; i++)
+		if (is_item(item, unchecked_values[i]))
+			return true;
+	return false;
+}
+
 struct pattern *consent_pattern_new(const char *typed, struct err *err)
 {
 	struct pattern *pattern = pattern_new(typed, err);
 	const char *item = pattern ? pattern_prepared(pattern) : NULL;
 
 	for (; item; item = next_item(item)) {
-		bool is_known =
-			is_item(item, UNCHECKED_SETTINGS) || is_item(item, UNCHECKED_OFFSETS);
-
-		if (is_known || !str_starts(item, "unchecked:"))
+		if (is_unchecked_value(item) || !str_starts(item, "unchecked:"))
 			continue;
-		err_set(err, ERR_USAGE, "there is no value \"%s\". Write %s or %s",
+		err_set(err, ERR_USAGE, "there is no value \"%s\". Write %s, %s, %s, %s or %s",
 			STR_QUOTEN(item, strcspn(item, "|"), 60), UNCHECKED_SETTINGS,
-			UNCHECKED_OFFSETS);
+			UNCHECKED_OFFSETS, UNCHECKED_LOG_DIRS, UNCHECKED_CONTROLLER,
+			UNCHECKED_TOPICS);
 		pattern_free(&pattern);
 		break;
 	}

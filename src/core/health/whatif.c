@@ -1,20 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/health/whatif.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "base/array.h"
 #include "base/str.h"
-#include "core/cluster/error_codes.h"
 #include "core/cluster/health.h"
 #include "core/cluster/types/id_list.h"
 #include "core/cluster/unlisted.h"
-#include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
-#include "core/removal/newcomer.h"
-#include "core/traffic/answers.h"
+#include "core/traffic/traffic.h"
+#include "whatif_survey.h"
 
 enum {
 	VOTER_FETCH_MS = 1500, /* a voter fetches at least every 500 ms */
@@ -23,40 +18,68 @@ enum {
 	VOTER_LAG_RECORDS = 100 /* fits into one fetch */
 };
 
-/* The partitions whose next leaders differ in one setting. */
-struct differing_leaders {
-	size_t n;
-	struct newcomer first;
-};
-
-struct stop_survey {
-	const struct stop_question *question;
-	const struct cluster *cl;
-	struct whatif *wi;
-	const struct whatif *earlier;
-	struct broker_defaults *defaults;
-	struct differing_leaders differences[DEFAULTS];
-	const char *uncounted, *unchecked; /* the first note of each kind */
-};
-
-/* True: it is the first doubt so far, and the caller may add details. */
-static bool doubt(struct stop_survey *su, enum stop_doubt kind, int32_t node, const char *why)
+static struct whatif_doubt copy_doubt(struct whatif *wi, struct whatif_doubt doubt)
 {
-	struct whatif *wi = su->wi;
-
-	if (kind >= wi->doubt)
-		return false;
-	wi->doubt = kind;
-	wi->doubt_node = node;
-	wi->doubt_topic = NULL;
-	wi->doubt_why = why ? arena_strdup(wi->ar, why) : NULL;
-	wi->is_doubt_lasting = false;
-	return true;
+	if (doubt.topic)
+		doubt.topic = arena_strdup(wi->ar, doubt.topic);
+	if (doubt.why)
+		doubt.why = arena_strdup(wi->ar, doubt.why);
+	return doubt;
 }
 
-static bool stops(const struct stop_survey *su, int32_t id)
+static void keep_first_doubt(struct whatif *wi, struct whatif_doubt doubt)
 {
-	return ids_has(su->question->nodes.v, su->question->nodes.n, id);
+	if (doubt.kind < wi->doubt.kind)
+		wi->doubt = copy_doubt(wi, doubt);
+}
+
+void survey_doubt(struct stop_survey *su, struct whatif_doubt doubt)
+{
+	su->has_firm_doubt |= doubt.kind != STOP_PENDING;
+	keep_first_doubt(su->wi, doubt);
+}
+
+static void doubt(struct stop_survey *su, enum stop_doubt kind, int32_t node, const char *why)
+{
+	survey_doubt(su, (struct whatif_doubt){ .kind = kind, .node = node, .why = why });
+}
+
+/* A missing right explains more than a failure that can pass. */
+static bool explains_more(const struct whatif_doubt *one, const struct whatif_doubt *other)
+{
+	if (one->is_lasting != other->is_lasting)
+		return one->is_lasting;
+	return one->kind < other->kind;
+}
+
+bool survey_gap(struct stop_survey *su, const char *name, struct whatif_doubt doubt)
+{
+	struct whatif *wi = su->wi;
+	struct stop_gap *gap = wi->gaps;
+
+	while (gap < wi->gaps + wi->n_gaps && !str_same(gap->name, name))
+		gap++;
+	if (gap == wi->gaps + wi->n_gaps) {
+		wi->n_gaps++;
+		gap->name = name;
+		gap->doubt = copy_doubt(wi, doubt);
+		gap->is_accepted = !harm_stops(HARM_UNCHECKED, name, &su->question->consent);
+		harms_add(&wi->to_accept, HARM_UNCHECKED, name);
+	} else if (explains_more(&doubt, &gap->doubt)) {
+		gap->doubt = copy_doubt(wi, doubt);
+	}
+	if (!gap->is_accepted)
+		keep_first_doubt(wi, doubt);
+	return gap->is_accepted;
+}
+
+bool survey_harm(struct stop_survey *su, enum harm harm, const char *name, bool is_lasting)
+{
+	bool is_accepted = !harm_stops(harm, name, &su->question->consent);
+
+	if (is_accepted || is_lasting)
+		harms_add(&su->wi->to_accept, harm, name);
+	return is_accepted;
 }
 
 /* A killed broker stays registered and in the ISR until its session expires. */
@@ -76,7 +99,7 @@ static struct ids copy_of(struct stop_survey *su, const int32_t *v, size_t n)
 	return copy;
 }
 
-static struct effect *add(struct stop_survey *su, const struct effect *base, enum effect_kind kind)
+struct effect *survey_add(struct stop_survey *su, const struct effect *base, enum effect_kind kind)
 {
 	struct effect *effect = array_push(su->wi->effects, su->wi->n, su->wi->cap);
 
@@ -99,7 +122,8 @@ static bool has_any(const struct ids *nodes, const int32_t *v, size_t n)
 static bool survives(const struct stop_survey *su, const struct topic *tp,
 	const struct partition *pt, int32_t id)
 {
-	if (stops(su, id) || !runs(su, id) || health_replica(su->cl, pt, id) == REPLICA_DIR_OFFLINE)
+	if (survey_stops(su, id) || !runs(su, id) ||
+		health_replica(su->cl, pt, id) == REPLICA_DIR_OFFLINE)
 		return false;
 	return !cluster_broker_find(su->cl, id)->disks ||
 		cluster_replica_is_sized(su->cl, id, tp->name, pt->id);
@@ -122,19 +146,6 @@ static void elect(struct stop_survey *su, const struct topic *tp, const struct p
 			effect->next_leader = pt->ids[i];
 }
 
-static void doubt_min_isr(struct stop_survey *su, const struct topic *tp, int32_t leader)
-{
-	bool has_config = fact_is_known(&tp->config_fact);
-	const struct broker *br = cluster_broker_find(su->cl, leader);
-	const char *why = has_config ? poll_failure(su->cl, br, POLL_SETTINGS) : tp->config_why;
-
-	if (!doubt(su, STOP_NO_MIN_ISR, has_config ? leader : BROKER_NONE,
-		    why ? why : poll_failure(su->cl, NULL, POLL_TOPIC_CONFIGS)))
-		return;
-	su->wi->doubt_topic = arena_strdup(su->wi->ar, tp->name);
-	su->wi->is_doubt_lasting = tp->config_fact.know == KNOW_UNREADABLE;
-}
-
 /* The replicas that the partition has when its move has ended. */
 struct targets {
 	int32_t n, n_stopping, n_surviving;
@@ -149,7 +160,7 @@ static struct targets targets_of(
 		if (ids_has(partition_removing(pt), pt->n_removing, *id))
 			continue;
 		targets.n++;
-		targets.n_stopping += stops(su, *id);
+		targets.n_stopping += survey_stops(su, *id);
 		targets.n_surviving += survives(su, tp, pt, *id) &&
 			(ids_has(pt->isr, pt->n_isr, *id) ||
 				ids_has(partition_adding(pt), pt->n_adding, *id));
@@ -178,11 +189,12 @@ static bool stalls_dir_move(const struct stop_survey *su, const struct topic *tp
 	return false;
 }
 
-static void note_awaited(struct stop_survey *su, const struct topic *tp, const struct partition *pt)
+void survey_await_replicas(
+	struct stop_survey *su, const struct topic *tp, const struct partition *pt)
 {
 	su->wi->awaits_moves |= (pt->flags & PT_MOVING) != 0;
 	for (const int32_t *id = pt->ids; id && id < pt->ids + pt->n_replicas; id++) {
-		if (stops(su, *id))
+		if (survey_stops(su, *id))
 			continue;
 		if (!survives(su, tp, pt, *id))
 			ids_add(&su->wi->to_start, *id);
@@ -201,245 +213,68 @@ static struct effect *add_leaderless(struct stop_survey *su, const struct topic 
 	for (const int32_t *id = pt->ids; id && id < pt->ids + pt->n_replicas; id++) {
 		if (!survives(su, tp, pt, *id) || !cluster_elects_uncleanly(su->cl, tp, pt))
 			continue;
-		struct effect *effect = add(su, base, EFFECT_UNCLEAN_LEADER);
+		struct effect *effect = survey_add(su, base, EFFECT_UNCLEAN_LEADER);
 
 		effect->next_leader = *id;
 		effect->isr_after = copy_of(su, id, 1);
 		return effect;
 	}
-	return add(su, base, EFFECT_OFFLINE);
-}
-
-/* ---- the next leader ---- */
-
-static int log_cmp(const void *a, const void *b)
-{
-	const struct counted_log *x = a, *y = b;
-	int order = strcmp(x->topic, y->topic);
-
-	if (order != 0)
-		return order;
-	return (x->partition > y->partition) - (x->partition < y->partition);
-}
-
-/*
- * True: the offsets are still to come. A log stays listed once it is, because the sizes of busy
- * replicas differ now and then, and each new entry makes the verdict wait.
- */
-static bool list_log(struct stop_survey *su, const struct effect *base, bool needs_offsets)
-{
-	const struct whatif *earlier = su->earlier;
-	const struct counted_log *listed = NULL;
-	struct counted_log log = {
-		.topic = base->topic, .partition = base->partition, .next_leader = base->next_leader
-	};
-
-	if (earlier->n_logs > 0)
-		listed = bsearch(&log, earlier->logs, earlier->n_logs, sizeof(log), log_cmp);
-	if (listed && listed->next_leader == log.next_leader)
-		log.round = listed->round;
-	if (!su->question->is_live || (!needs_offsets && log.round == 0))
-		return false;
-	*array_push(su->wi->logs, su->wi->n_logs, su->wi->cap_logs) = log;
-	return needs_offsets && (log.round == 0 || su->cl->traffic->n_rounds < log.round);
-}
-
-static void await_broker(struct stop_survey *su, int32_t id)
-{
-	const struct broker *br = cluster_broker_find(su->cl, id);
-	const char *failure = poll_failure(su->cl, br, POLL_DISKS);
-
-	if (su->question->is_live &&
-		(br->settings_fact.know == KNOW_UNKNOWN || br->disks_fact.know == KNOW_UNKNOWN))
-		doubt(su, STOP_PENDING, id, NULL);
-	if (failure && !br->disks && !su->unchecked)
-		su->unchecked = arena_printf(su->wi->ar,
-			"Not checked: whether a next leader has already deleted records. "
-			"The log dirs of broker %d are unknown: %s.",
-			id, failure);
-}
-
-/* Waiting helps if a replica that comes earlier in the list can still join the ISR. */
-static void add_leader_harm(struct stop_survey *su, const struct newcomer *nc, struct effect harm)
-{
-	harm.is_lasting = true;
-	for (const int32_t *id = nc->pt->ids; *id != nc->broker; id++)
-		if (!stops(su, *id))
-			harm.is_lasting = false;
-	if (!harm.is_lasting && !harm.is_accepted)
-		note_awaited(su, nc->tp, nc->pt);
-	add(su, &harm, harm.kind);
-}
-
-/* No API shows what compaction removes, or the size of a log in remote storage. */
-static bool is_counted(const struct newcomer_loss *loss)
-{
-	if (loss->cause == LOSS_BY_COMPACTION || loss->amount.records <= 0)
-		return false;
-	if (loss->cause == LOSS_BY_RETENTION && loss->amount.is_by_size)
-		return loss->amount.bytes > 0;
-	return true;
-}
-
-/* A missing right or an old format lasts, and is only a note. Another failure can pass. */
-static void doubt_offsets(
-	struct stop_survey *su, const struct newcomer *nc, const struct newcomer_loss *loss)
-{
-	const struct partition_log *log = traffic_log(su->cl->traffic, nc->tp->name, nc->pt->id);
-	bool is_uncounted = loss->cause == LOSS_BY_RETENTION && loss->amount.records < 0;
-
-	if (!su->question->is_live || su->question->accepts_loss || !log)
-		return;
-	if (log->last_error == ERROR_TOPIC_FORBIDDEN || log->last_error == ERROR_OLD_FORMAT)
-		return;
-	/* Without a failure, the replica may have become smaller only since the last round. */
-	bool has_failed = log->last_error != 0 || log->range.end < 0;
-
-	if ((is_uncounted || (loss->is_unchecked && has_failed)) &&
-		doubt(su, STOP_NO_OFFSETS, nc->broker, NULL))
-		su->wi->doubt_topic = arena_strdup(su->wi->ar, nc->tp->name);
-}
-
-/* Returns the setting that the effect or the note names; DEFAULTS: none. */
-static enum default_id survey_records(
-	struct stop_survey *su, const struct newcomer *nc, struct effect harm)
-{
-	struct newcomer_loss loss = newcomer_loss_of(nc);
-	struct arena *ar = su->wi->ar;
-	bool awaits_offsets = list_log(su, &harm, loss.needs_offsets);
-	bool awaits_config = su->question->is_live && loss.needs_offsets &&
-		nc->tp->config_fact.know == KNOW_UNKNOWN &&
-		!poll_failure(su->cl, NULL, POLL_TOPIC_CONFIGS);
-
-	su->wi->awaits_offsets |= awaits_offsets;
-	if (awaits_offsets || awaits_config) {
-		if (!su->question->accepts_loss)
-			doubt(su, STOP_PENDING, BROKER_NONE, NULL);
-		return DEFAULTS;
-	}
-	doubt_offsets(su, nc, &loss);
-	if (!su->unchecked)
-		su->unchecked = newcomer_unchecked_text(nc, ar);
-	if (loss.cause == LOSS_NONE || (!is_counted(&loss) && su->uncounted))
-		return DEFAULTS;
-	harm.loss = arena_printf(
-		ar, "%s:%d: %s", harm.topic, harm.partition, newcomer_loss_text(nc, &loss, ar));
-	if (!is_counted(&loss)) {
-		su->uncounted = harm.loss;
-		return loss.setting;
-	}
-	harm.kind = EFFECT_DATA_LOSS;
-	harm.lost_records = loss.amount.records;
-	harm.is_accepted = su->question->accepts_loss;
-	add_leader_harm(su, nc, harm);
-	return loss.setting;
-}
-
-/* False: the next leader has each listener that most brokers have. */
-static bool survey_listeners(struct stop_survey *su, const struct newcomer *nc, struct effect harm)
-{
-	bool accepts_topic = harm.is_accepted;
-	const char *name;
-
-	for (int at = 0; (name = newcomer_next_missing_listener(nc, &at));) {
-		const char *accepted_as = arena_printf(su->wi->ar, LISTENER_PREFIX "%s", name);
-
-		harm.listener = arena_strdup(su->wi->ar, name);
-		harm.is_accepted =
-			accepts_topic || pattern_matches(su->question->accepted, accepted_as);
-		if (!harm.is_accepted)
-			break;
-	}
-	if (!harm.listener)
-		return false;
-	harm.kind = EFFECT_NO_LISTENER;
-	add_leader_harm(su, nc, harm);
-	return true;
-}
-
-/* The controller also elects a broker that Metadata omits because it lacks kafops's listener. */
-static void survey_omitted_leader(struct stop_survey *su, const struct topic *tp,
-	const struct partition *pt, struct effect harm)
-{
-	size_t n_omitted = 0;
-
-	for (const int32_t *id = pt->ids; *id != harm.next_leader; id++) {
-		const struct broker *br = cluster_broker_find(su->cl, *id);
-
-		if (br && br->lacks_listener && !stops(su, *id) &&
-			ids_has(pt->isr, pt->n_isr, *id)) {
-			harm.next_leader = *id;
-			harm.kind = EFFECT_NO_LISTENER;
-			break;
-		}
-	}
-	if (harm.kind != EFFECT_NO_LISTENER)
-		return;
-	for (size_t i = 0; i < su->cl->n_brokers; i++)
-		n_omitted += su->cl->brokers[i]->lacks_listener;
-	struct newcomer nc = { .tp = tp, .pt = pt, .broker = harm.next_leader };
-
-	if (n_omitted < cluster_brokers_up(su->cl))
-		add_leader_harm(su, &nc, harm);
-}
-
-/* The controller may still reach a broker that kafops can't, and then elects it. */
-static void note_unreached_leader(
-	struct stop_survey *su, const struct partition *pt, int32_t next_leader)
-{
-	for (const int32_t *id = pt->ids; *id != next_leader && !su->unchecked; id++) {
-		const struct broker *br = cluster_broker_find(su->cl, *id);
-		bool may_lead = br && !stops(su, *id) && ids_has(pt->isr, pt->n_isr, *id);
-
-		if (may_lead && cluster_broker_is_silent(su->cl, br))
-			su->unchecked = arena_printf(su->wi->ar,
-				"Not checked: whether broker %d keeps fewer records. "
-				"It leads next if it still runs.",
-				*id);
-	}
-}
-
-static void survey_next_leader(struct stop_survey *su, const struct topic *tp,
-	const struct partition *pt, const struct effect *base)
-{
-	struct newcomer nc = newcomer_of(su->defaults, tp, pt, base->next_leader);
-
-	note_unreached_leader(su, pt, nc.broker);
-	await_broker(su, pt->leader);
-	await_broker(su, nc.broker);
-	enum default_id explained = survey_records(su, &nc, *base);
-	uint32_t differences = newcomer_differences(&nc);
-
-	if (survey_listeners(su, &nc, *base))
-		differences &= ~(1u << DEFAULT_LISTENERS);
-	else
-		survey_omitted_leader(su, tp, pt, *base);
-	for (enum default_id id = 0; differences && id < DEFAULTS; id++)
-		if ((differences & 1u << id) && id != explained && su->differences[id].n++ == 0)
-			su->differences[id].first = nc;
-}
-
-static void add_note(struct whatif *wi, const char *text)
-{
-	if (text)
-		*array_push(wi->notes, wi->n_notes, wi->cap_notes) = text;
-}
-
-static void add_notes(struct stop_survey *su)
-{
-	add_note(su->wi, su->uncounted);
-	if (su->wi->verdict != STOP_UNKNOWN)
-		add_note(su->wi, su->unchecked);
-	for (enum default_id id = 0; id < DEFAULTS; id++) {
-		const struct differing_leaders *all = &su->differences[id];
-
-		if (all->n > 0)
-			add_note(
-				su->wi, newcomer_warning_text(&all->first, id, all->n, su->wi->ar));
-	}
+	return survey_add(su, base, EFFECT_OFFLINE);
 }
 
 /* ---- topics ---- */
+
+static struct whatif_doubt min_isr_doubt(
+	const struct cluster *cl, const struct topic *tp, int32_t leader)
+{
+	const struct broker *br = cluster_broker_find(cl, leader);
+	struct whatif_doubt doubt = {
+		.kind = STOP_NO_MIN_ISR, .node = BROKER_NONE, .topic = tp->name
+	};
+
+	if (!fact_is_known(&tp->config_fact)) {
+		doubt.why = tp->config_why;
+		doubt.is_lasting = tp->config_fact.know == KNOW_UNREADABLE;
+	} else if (br->settings_fact.know == KNOW_PRESENT) {
+		doubt.why = "its next leader doesn't report min.insync.replicas";
+		doubt.is_lasting = true;
+	} else {
+		doubt.why = poll_failure(cl, br, POLL_SETTINGS);
+		doubt.is_lasting = br->settings_fact.is_forbidden;
+	}
+	if (!doubt.why)
+		doubt.why = poll_failure(cl, NULL, POLL_TOPIC_CONFIGS);
+	return doubt;
+}
+
+/* Whatever the min ISR is, a rolling restart must still wait for the last broker's replicas. */
+static void check_unknown_min_isr(struct stop_survey *su, const struct topic *tp,
+	const struct partition *pt, const struct effect *base, struct targets targets)
+{
+	struct whatif_doubt doubt = min_isr_doubt(su->cl, tp, base->next_leader);
+	bool is_isr_short = targets.n_surviving < targets.n - targets.n_stopping;
+
+	if (survey_harm(su, HARM_OUTAGE, tp->name, false))
+		return;
+	if (!doubt.why) {
+		survey_doubt(su, doubt);
+	} else if (survey_gap(su, UNCHECKED_SETTINGS, doubt) && is_isr_short) {
+		survey_doubt(
+			su, (struct whatif_doubt){ .kind = STOP_SHORT_ISR, .topic = tp->name });
+		survey_await_replicas(su, tp, pt);
+	}
+}
+
+/* An unclean leader is alone in its ISR, so consent for its loss isn't enough. */
+static void judge_outage(struct stop_survey *su, const struct topic *tp, const struct partition *pt,
+	struct effect *harm)
+{
+	harm->is_accepted = survey_harm(su, HARM_OUTAGE, tp->name, harm->is_lasting);
+	if (harm->kind == EFFECT_UNCLEAN_LEADER)
+		harm->is_accepted &= survey_harm(su, HARM_LOSS, tp->name, harm->is_lasting);
+	if (!harm->is_lasting && !harm->is_accepted)
+		survey_await_replicas(su, tp, pt);
+}
 
 static void survey_partition(struct stop_survey *su, const struct topic *tp,
 	const struct partition *pt, struct effect base)
@@ -463,30 +298,32 @@ static void survey_partition(struct stop_survey *su, const struct topic *tp,
 	if (n_after == 0)
 		harm = add_leaderless(su, tp, pt, &base);
 	else if (n_after < base.min_isr || ends_short)
-		harm = add(su, &base, EFFECT_UNDER_MIN_ISR);
+		harm = survey_add(su, &base, EFFECT_UNDER_MIN_ISR);
 	else if (n_after == base.min_isr && has_any(&su->question->nodes, pt->isr, pt->n_isr))
-		add(su, &base, EFFECT_AT_MIN_ISR);
-	if (harm)
+		survey_add(su, &base, EFFECT_AT_MIN_ISR);
+	if (harm) {
 		harm->is_lasting =
 			targets.n_stopping > 0 && targets.n - targets.n_stopping < needed;
-	if (harm && !harm->is_lasting && !base.is_accepted)
-		note_awaited(su, tp, pt);
-	if (n_after > 0 && base.min_isr < 0 && !base.is_accepted)
-		doubt_min_isr(su, tp, base.next_leader);
+		judge_outage(su, tp, pt, harm);
+	}
+	if (n_after > 0 && base.min_isr < 0)
+		check_unknown_min_isr(su, tp, pt, &base, targets);
 	if (stalls || (n_after == 0 && (pt->flags & PT_MOVING)) || stalls_dir_move(su, tp, pt->id))
-		add(su, &base, EFFECT_MOVE_STALLS);
-	if (base.next_leader == BROKER_NONE || !stops(su, pt->leader))
+		survey_add(su, &base, EFFECT_MOVE_STALLS);
+	if (base.next_leader == BROKER_NONE || !survey_stops(su, pt->leader))
 		return;
 	/* A leader that doesn't run is replaced anyway. */
 	if (runs(su, pt->leader))
 		survey_next_leader(su, tp, pt, &base);
-	add(su, &base, EFFECT_LEADER_MOVES);
+	survey_add(su, &base, EFFECT_LEADER_MOVES);
 }
 
 static void doubt_unread(struct stop_survey *su, const struct topic *tp, const char *why)
 {
-	if (doubt(su, STOP_UNREAD, BROKER_NONE, why))
-		su->wi->doubt_topic = arena_strdup(su->wi->ar, tp->name);
+	if (!survey_harm(su, HARM_OUTAGE, tp->name, false))
+		survey_doubt(su,
+			(struct whatif_doubt){
+				.kind = STOP_UNREAD, .topic = tp->name, .why = why });
 }
 
 static void survey_topic(struct stop_survey *su, const struct topic *tp)
@@ -494,8 +331,8 @@ static void survey_topic(struct stop_survey *su, const struct topic *tp)
 	const struct stop_question *question = su->question;
 	struct effect base = { .next_leader = BROKER_NONE, .min_isr = -1 };
 
-	base.is_accepted = pattern_matches(question->accepted, tp->name);
-	if (tp->node.know != KNOW_PRESENT && !base.is_accepted)
+	base.is_accepted = !harm_stops(HARM_OUTAGE, tp->name, &question->consent);
+	if (tp->node.know != KNOW_PRESENT)
 		doubt_unread(su, tp, tp->why);
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
 		if (!has_any(&question->nodes, pt->ids, pt->n_replicas))
@@ -505,10 +342,10 @@ static void survey_topic(struct stop_survey *su, const struct topic *tp)
 		base.partition = pt->id;
 		base.leader = pt->leader;
 		if (tp->deleting)
-			add(su, &base, EFFECT_DELETION_STALLS);
+			survey_add(su, &base, EFFECT_DELETION_STALLS);
 		else if (pt->flags & PT_KNOWN)
 			survey_partition(su, tp, pt, base);
-		else if (!base.is_accepted)
+		else
 			doubt_unread(su, tp, pt->why);
 	}
 }
@@ -537,15 +374,15 @@ static void survey_quorum(struct stop_survey *su)
 	mono_ms asked = fact_as_of(su->cl, &kraft->quorum_fact, kraft->quorum_fact.seen);
 	struct effect base = { .topic = QUORUM_TOPIC,
 		.leader = quorum->leader,
-		.next_leader = stops(su, quorum->leader) ? BROKER_NONE : quorum->leader,
+		.next_leader = survey_stops(su, quorum->leader) ? BROKER_NONE : quorum->leader,
 		.isr_after.v = arena_alloc(su->wi->ar, (quorum->n_voters + 1) * sizeof(int32_t)),
 		.n_replicas = (int32_t)quorum->n_voters,
 		.min_isr = (int32_t)quorum->n_voters / 2 + 1 };
 	int32_t n_kept = 0, n_confirmed = 0;
 
 	for (const struct voter *voter = quorum->voters; voter != end; voter++) {
-		n_kept += !stops(su, voter->id);
-		if (stops(su, voter->id) || is_voter_down(su, voter) || !is_caught_up(voter))
+		n_kept += !survey_stops(su, voter->id);
+		if (survey_stops(su, voter->id) || is_voter_down(su, voter) || !is_caught_up(voter))
 			continue;
 		base.isr_after.v[base.isr_after.n++] = voter->id;
 		n_confirmed += asked.ms - voter->silence - VOTER_HELD_MS >= su->question->since.ms;
@@ -553,14 +390,14 @@ static void survey_quorum(struct stop_survey *su)
 	if (n_confirmed < base.min_isr)
 		doubt(su, STOP_PENDING, BROKER_NONE, NULL);
 	if ((int32_t)base.isr_after.n >= base.min_isr) {
-		if (stops(su, quorum->leader))
-			add(su, &base, EFFECT_LEADER_MOVES);
+		if (survey_stops(su, quorum->leader))
+			survey_add(su, &base, EFFECT_LEADER_MOVES);
 		return;
 	}
 	base.next_leader = BROKER_NONE;
-	add(su, &base, EFFECT_QUORUM_LOST)->is_lasting = n_kept < base.min_isr;
+	survey_add(su, &base, EFFECT_QUORUM_LOST)->is_lasting = n_kept < base.min_isr;
 	for (const struct voter *voter = quorum->voters; voter != end; voter++)
-		if (!stops(su, voter->id) &&
+		if (!survey_stops(su, voter->id) &&
 			!ids_has(base.isr_after.v, base.isr_after.n, voter->id))
 			ids_add(is_voter_down(su, voter) ? &su->wi->to_start : &su->wi->to_sync,
 				voter->id);
@@ -568,15 +405,33 @@ static void survey_quorum(struct stop_survey *su)
 
 /* ---- doubts about the whole cluster ---- */
 
+/* Only a request for a topic's config shows whether the brokers reach ZooKeeper. */
+static struct evidence evidence_of(struct stop_survey *su)
+{
+	const struct cluster *cl = su->cl;
+	struct evidence evidence = evidence_since(cl, EVIDENCE_FOR_STOP, su->question->since);
+	bool is_refused =
+		evidence.gap == GAP_UNPROBED && !poll_failure(cl, NULL, POLL_TOPIC_CONFIGS);
+
+	if (!is_refused)
+		return evidence;
+	survey_gap(su, UNCHECKED_SETTINGS,
+		(struct whatif_doubt){
+			.kind = STOP_UNPROBED, .why = evidence.reason, .is_lasting = true });
+	return evidence_since(cl, EVIDENCE_FOR_STOP & ~EVIDENCE_PROBE, su->question->since);
+}
+
 static void check_freshness(struct stop_survey *su)
 {
 	const struct cluster *cl = su->cl;
 	const struct policy *policy = su->question->policy;
-	struct evidence evidence = evidence_since(cl, EVIDENCE_FOR_STOP, su->question->since);
+	struct evidence evidence = evidence_of(su);
 
-	if (policy_expects_other_cluster(policy, cl->cluster_id) &&
-		doubt(su, STOP_OTHER_CLUSTER, BROKER_NONE, policy->expected_cluster_id))
-		su->wi->is_doubt_lasting = true;
+	if (policy_expects_other_cluster(policy, cl->cluster_id))
+		survey_doubt(su,
+			(struct whatif_doubt){ .kind = STOP_OTHER_CLUSTER,
+				.why = policy->expected_cluster_id,
+				.is_lasting = true });
 	if (cl->n_links_up == 0 && cluster_brokers_up(cl) > 0)
 		doubt(su, STOP_UNREACHED, BROKER_NONE, NULL);
 	if (evidence.gap == GAP_PENDING)
@@ -592,11 +447,15 @@ static void check_freshness(struct stop_survey *su)
 static void check_kraft(struct stop_survey *su)
 {
 	const struct kraft_facts *kraft = &su->cl->kraft;
+	bool is_refused = kraft->quorum_fact.know == KNOW_UNREADABLE && !kraft->is_quorum_silent;
+	struct whatif_doubt unknown = {
+		.kind = STOP_NO_QUORUM, .why = kraft->quorum_why, .is_lasting = is_refused
+	};
 
-	if (kraft->quorum_fact.know != KNOW_PRESENT &&
-		doubt(su, STOP_NO_QUORUM, BROKER_NONE, kraft->quorum_why))
-		su->wi->is_doubt_lasting =
-			kraft->quorum_fact.know == KNOW_UNREADABLE && !kraft->is_quorum_silent;
+	if (is_refused)
+		survey_gap(su, UNCHECKED_CONTROLLER, unknown);
+	else if (kraft->quorum_fact.know != KNOW_PRESENT)
+		survey_doubt(su, unknown);
 	if (kraft_is_behind(kraft))
 		doubt(su, STOP_LAGGING, BROKER_NONE, NULL);
 }
@@ -606,7 +465,12 @@ static void check_controller(struct stop_survey *su)
 {
 	const struct problems *problems = su->question->problems;
 	const struct cluster *cl = su->cl;
+	struct whatif_doubt unprobed = { .kind = STOP_UNPROBED_CONTROLLER,
+		.why = cluster_controller_unchecked(cl),
+		.is_lasting = cl->reassigning_fact.is_forbidden };
 
+	if (unprobed.why && cl->reassigning_fact.know == KNOW_UNREADABLE)
+		survey_gap(su, UNCHECKED_CONTROLLER, unprobed);
 	if (!behaviour_of(cl)->has_quorum && !cluster_in_migration(cl) &&
 		(cl->controller_fact.know != KNOW_PRESENT || cluster_controller_is_denied(cl) ||
 			!runs(su, cl->controller.broker)))
@@ -616,25 +480,47 @@ static void check_controller(struct stop_survey *su)
 			problem_kind_name(problems_at(problems, 0)->kind));
 }
 
+static void check_isr_delay(struct stop_survey *su, const struct broker *br)
+{
+	enum know is_late = broker_reports_isr_late(br);
+	struct whatif_doubt doubt = { .kind = STOP_LATE_ISR, .node = br->id };
+
+	if (is_late == KNOW_ABSENT || cluster_isr_delay(su->cl) == 0)
+		return;
+	if (is_late != KNOW_PRESENT)
+		doubt.why = poll_failure(su->cl, br, POLL_SETTINGS);
+	doubt.is_lasting = is_late == KNOW_PRESENT || br->settings_fact.is_forbidden;
+	if (doubt.why)
+		survey_gap(su, UNCHECKED_SETTINGS, doubt);
+	else
+		survey_doubt(su, doubt);
+}
+
+static void check_unlisted(struct stop_survey *su, const struct broker *br)
+{
+	int64_t n_unlisted = unlisted_replicas(su->cl, br, NULL);
+	struct whatif_doubt no_dirs = { .kind = STOP_NO_DIRS,
+		.node = br->id,
+		.why = poll_failure(su->cl, br, POLL_DISKS),
+		.is_lasting = br->disks_fact.is_forbidden };
+
+	if (n_unlisted > 0)
+		survey_gap(su, UNCHECKED_TOPICS,
+			(struct whatif_doubt){ .kind = STOP_UNLISTED, .node = br->id });
+	else if (n_unlisted < 0 && no_dirs.why)
+		survey_gap(su, UNCHECKED_LOG_DIRS, no_dirs);
+	else if (n_unlisted < 0)
+		survey_doubt(su, no_dirs);
+}
+
 static void check_broker(struct stop_survey *su, const struct broker *br)
 {
-	const struct cluster *cl = su->cl;
-	enum know is_late = broker_reports_isr_late(br);
-
 	if (cluster_broker_accepts(br) == KNOW_UNKNOWN)
 		doubt(su, STOP_PENDING, br->id, NULL);
-	if (cluster_broker_accepts(br) == KNOW_PRESENT && is_late != KNOW_ABSENT &&
-		cluster_isr_delay(cl) > 0 &&
-		doubt(su, STOP_LATE_ISR, br->id, poll_failure(cl, br, POLL_SETTINGS)))
-		su->wi->is_doubt_lasting = is_late == KNOW_PRESENT;
-	if (!stops(su, br->id))
-		return;
-	int64_t n_unlisted = unlisted_replicas(cl, br, NULL);
-
-	if (n_unlisted < 0)
-		doubt(su, STOP_NO_DIRS, br->id, poll_failure(cl, br, POLL_DISKS));
-	else if (n_unlisted > 0)
-		doubt(su, STOP_UNLISTED, br->id, NULL);
+	if (cluster_broker_accepts(br) == KNOW_PRESENT)
+		check_isr_delay(su, br);
+	if (survey_stops(su, br->id))
+		check_unlisted(su, br);
 }
 
 static void check_ids(struct stop_survey *su)
@@ -644,28 +530,47 @@ static void check_ids(struct stop_survey *su)
 
 	for (const int32_t *id = nodes->v; id && id < nodes->v + nodes->n; id++)
 		if (!cluster_broker_find(su->cl, *id) && !quorum_voter_find(quorum, *id) &&
-			!ids_has(quorum->observers.v, quorum->observers.n, *id) &&
-			doubt(su, STOP_UNKNOWN_ID, *id, NULL))
-			su->wi->is_doubt_lasting = true;
+			!ids_has(quorum->observers.v, quorum->observers.n, *id))
+			survey_doubt(su,
+				(struct whatif_doubt){
+					.kind = STOP_UNKNOWN_ID, .node = *id, .is_lasting = true });
 }
 
 /* ---- the verdict ---- */
+
+bool whatif_lacks_right(const struct whatif *wi)
+{
+	for (size_t i = 0; i < wi->n_gaps; i++)
+		if (wi->gaps[i].doubt.is_lasting && !wi->gaps[i].is_accepted)
+			return true;
+	return false;
+}
+
+static bool has_open_gap(const struct whatif *wi)
+{
+	for (size_t i = 0; i < wi->n_gaps; i++)
+		if (!wi->gaps[i].is_accepted)
+			return true;
+	return false;
+}
 
 static enum stop_verdict verdict_of(const struct whatif *wi)
 {
 	enum stop_verdict verdict = STOP_SAFE;
 
-	if (wi->doubt < STOP_NO_CONTROLLER)
+	if (wi->doubt.kind < STOP_NO_CONTROLLER)
 		return STOP_UNKNOWN;
 	for (size_t i = 0; i < wi->n && verdict != STOP_NEVER; i++)
 		if (effect_blocks(&wi->effects[i]))
 			verdict = wi->effects[i].is_lasting ? STOP_NEVER : STOP_WAIT;
-	return verdict == STOP_SAFE && wi->doubt != STOP_NO_DOUBT ? STOP_UNKNOWN : verdict;
+	if (verdict == STOP_WAIT && whatif_lacks_right(wi))
+		return STOP_UNKNOWN;
+	return verdict == STOP_SAFE && wi->doubt.kind != STOP_NO_DOUBT ? STOP_UNKNOWN : verdict;
 }
 
 static struct whatif whatif_of(const struct stop_question *question, const struct whatif *earlier)
 {
-	struct whatif wi = { .doubt = STOP_NO_DOUBT, .ar = arena_new(0) };
+	struct whatif wi = { .doubt.kind = STOP_NO_DOUBT, .ar = arena_new(0) };
 	const struct cluster *cl = question->cl;
 	struct stop_survey su = { .question = question,
 		.cl = cl,
@@ -688,12 +593,11 @@ static struct whatif whatif_of(const struct stop_question *question, const struc
 		survey_quorum(&su);
 	for (size_t i = quorum_at; i < cl->n_topics; i++)
 		survey_topic(&su, cl->topics[i]);
-	if (wi.n_logs > 0)
-		qsort(wi.logs, wi.n_logs, sizeof(*wi.logs), log_cmp);
+	survey_end_next_leaders(&su);
 	ids_sort(&wi.to_start);
 	ids_sort(&wi.to_sync);
 	wi.verdict = verdict_of(&wi);
-	add_notes(&su);
+	wi.doubts_only_gaps = has_open_gap(&wi) && !su.has_firm_doubt;
 	defaults_free(&su.defaults);
 	return wi;
 }
@@ -705,14 +609,14 @@ void whatif_update(struct whatif *wi, struct stop_question *question)
 	*wi = whatif_of(question, &earlier);
 	whatif_fini(&earlier);
 	/* A broker can catch up or restart before kafops reads the ISRs again. */
-	if (wi->doubt <= STOP_UNREACHED || wi->to_start.n > 0)
+	if (wi->doubt.kind <= STOP_UNREACHED || wi->to_start.n > 0)
 		question->since = mono_latest(question->since, question->cl->brokers_seen);
 }
 
 /* `since` moves on while a doubt lasts, so a reading for it would be too early. */
 mono_ms whatif_awaits_metadata_from(const struct whatif *wi, const struct stop_question *question)
 {
-	bool is_settled = wi->doubt == STOP_PENDING && wi->to_start.n == 0;
+	bool is_settled = wi->doubt.kind == STOP_PENDING && wi->to_start.n == 0;
 
 	return is_settled ? question->since : (mono_ms){ 0 };
 }
@@ -725,6 +629,7 @@ void whatif_fini(struct whatif *wi)
 	wi->n_notes = wi->cap_notes = 0;
 	mem_free(&wi->logs);
 	wi->n_logs = wi->cap_logs = 0;
+	harms_fini(&wi->to_accept);
 	ids_fini(&wi->to_start);
 	ids_fini(&wi->to_sync);
 	arena_free(&wi->ar);

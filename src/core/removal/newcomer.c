@@ -150,17 +150,18 @@ static void add_compaction(
 	loss->amount = amount;
 }
 
-struct newcomer_loss newcomer_loss_of(const struct newcomer *nc)
+static struct newcomer_loss loss_of(const struct newcomer *nc, bool assumes_defaults)
 {
+	bool has_config = fact_is_known(&nc->tp->config_fact);
 	struct risk risk = risk_of(nc);
 	bool compacts_more = risk.starts_compaction || risk.hastens_compaction;
 	struct newcomer_loss loss = { .setting = DEFAULTS,
 		.is_unchecked = risk.may_be_short,
 		.needs_offsets = risk.may_be_short || risk.lowers_retention || compacts_more };
 
-	if (!fact_is_known(&nc->tp->config_fact))
+	if (!has_config && !assumes_defaults)
 		return loss;
-	if (risk.may_be_short)
+	if (risk.may_be_short && has_config)
 		add_missing_records(&loss, nc, &risk);
 	if (risk.lowers_retention)
 		add_retention(&loss, nc, &risk);
@@ -168,6 +169,16 @@ struct newcomer_loss newcomer_loss_of(const struct newcomer *nc)
 		add_compaction(&loss, nc, &risk);
 	loss.is_unchecked &= loss.cause == LOSS_NONE;
 	return loss;
+}
+
+struct newcomer_loss newcomer_loss_of(const struct newcomer *nc)
+{
+	return loss_of(nc, false);
+}
+
+struct newcomer_loss newcomer_worst_loss_of(const struct newcomer *nc)
+{
+	return loss_of(nc, true);
 }
 
 /* ---- its text ---- */
@@ -207,6 +218,8 @@ const char *newcomer_loss_text(
 		strbuf_printf(&text, " %s probably stores its state here.", owner);
 	if (loss->setting != DEFAULTS)
 		strbuf_printf(&text, " %s", newcomer_difference_text(nc, loss->setting, ar));
+	if (!fact_is_known(&nc->tp->config_fact))
+		strbuf_put(&text, " The topic may have its own value, but its config is unknown.");
 	return strbuf_to_arena(&text, ar);
 }
 

@@ -163,9 +163,9 @@ static size_t count(struct view *view)
 		opened->question.since = (mono_ms){ 0 };
 	opened->gap = gap_of(view);
 	whatif_update(&opened->wi, &opened->question);
-	if (opened->wi.doubt == STOP_NO_DOUBT)
+	if (opened->wi.doubt.kind == STOP_NO_DOUBT)
 		opened->unlisted_at.ms = 0;
-	else if (opened->wi.doubt == STOP_UNLISTED && !opened->unlisted_at.ms)
+	else if (opened->wi.doubt.kind == STOP_UNLISTED && !opened->unlisted_at.ms)
 		opened->unlisted_at = view->cl->now;
 	return opened->wi.n;
 }
@@ -232,7 +232,7 @@ static void describe(struct view *view)
 	struct whatif_text text = whatif_text_of(&opened->question, &opened->wi, view->page.text);
 	enum cell_style style = styles[opened->wi.verdict];
 
-	if (opened->wi.verdict == STOP_UNKNOWN && opened->wi.doubt == STOP_PENDING) {
+	if (opened->wi.verdict == STOP_UNKNOWN && opened->wi.doubt.kind == STOP_PENDING) {
 		text.headline = arena_printf(
 			view->page.text, "CHECKING   Is it safe to stop %s?", view->arg);
 		text.advice = "";
@@ -241,10 +241,15 @@ static void describe(struct view *view)
 	view_title(view, "%s", text.headline);
 	view_title_highlight(view, style,
 		arena_strndup(view->page.text, text.headline, strcspn(text.headline, " ")));
-	head_lines(view, CELL_HEADING, "WHY", text.doubt);
-	head_lines(view, CELL_HEADING, *text.doubt ? "ALSO" : "WHY", text.harm);
+	bool is_unknown = opened->wi.verdict == STOP_UNKNOWN;
+
+	if (is_unknown)
+		head_lines(view, CELL_HEADING, "WHY", text.doubt);
+	head_lines(view, CELL_HEADING, is_unknown ? "ALSO" : "WHY", text.harm);
 	head_lines(view, CELL_NORMAL, "", text.cause);
 	head_lines(view, CELL_NORMAL, "DO", text.advice);
+	if (!is_unknown)
+		head_lines(view, CELL_NORMAL, "NOTE", text.doubt);
 	head_lines(view, CELL_NORMAL, "NOTE", text.down);
 	head_lines(view, CELL_NORMAL, "NOTE", text.rest);
 	head_notes(view, &opened->wi);

@@ -11,7 +11,7 @@
 #include "view/polled/quorum_text.h"
 #include "view/text/full_dir_text.h"
 
-enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2, PATTERN_SHOWN_BYTES = 2000 };
+enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2 };
 
 static const struct {
 	const char *noun, *text;
@@ -258,85 +258,6 @@ static const char *lasting_advice(
 	return strbuf_to_arena(&sb, ar);
 }
 
-static void put_accept(struct strbuf *sb, const struct strbuf *pattern, size_t n_topics)
-{
-	strbuf_put(sb, "use --accept ");
-	if (pattern->len <= PATTERN_SHOWN_BYTES)
-		strbuf_put_shell(sb, pattern->s);
-	else
-		strbuf_printf(sb, "with a pattern that matches all %zu topics with lasting harm.",
-			n_topics);
-}
-
-/* The pattern replaces the one in use, so it includes that one. */
-static const char *accept_advice(
-	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
-{
-	const char *last = NULL, *listener = NULL;
-	SCOPED_STRBUF(pattern);
-	SCOPED_STRBUF(sb);
-	size_t n = 0;
-
-	if (find_blocker(wi, QUORUM_TOPIC))
-		return "";
-	strbuf_put(&pattern, question->accepted ? pattern_prepared(question->accepted) : "");
-	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
-		effect++) {
-		if (!effect_blocks(effect) || !effect->is_lasting ||
-			effect->kind == EFFECT_DATA_LOSS || effect->topic == last)
-			continue;
-		if (!effect->listener) {
-			last = effect->topic;
-			n++;
-			pattern_add_topic(&pattern, last);
-		} else if (!listener) {
-			listener = arena_printf(ar, LISTENER_PREFIX "%s", effect->listener);
-			pattern_add_topic(&pattern, listener);
-		}
-	}
-	if (find_worst(wi, EFFECT_DATA_LOSS))
-		strbuf_put(&sb, "If you intend that loss, use --accept-data-loss.");
-	if (n > 0 || listener) {
-		begin_sentence(&sb);
-		strbuf_put(&sb,
-			n > 0 ? "To accept the outage, " : "If you are removing the listener, ");
-		put_accept(&sb, &pattern, n);
-	}
-	return strbuf_to_arena(&sb, ar);
-}
-
-const char *whatif_restart_advice(const struct stop_question *question, struct arena *ar)
-{
-	const struct cluster *cl = question->cl;
-	size_t n_harmed = 0, n_unknown = 0;
-	SCOPED_STRBUF(pattern);
-	SCOPED_STRBUF(sb);
-
-	strbuf_put(&pattern, question->accepted ? pattern_prepared(question->accepted) : "");
-	for (size_t i = 0; i < cl->n_topics; i++) {
-		const struct topic *tp = cl->topics[i];
-		enum know harms = whatif_restart_harms(cl, tp);
-
-		if (harms == KNOW_ABSENT || pattern_matches(question->accepted, tp->name))
-			continue;
-		if (harms == KNOW_UNKNOWN) {
-			n_unknown++;
-		} else {
-			n_harmed++;
-			pattern_add_topic(&pattern, tp->name);
-		}
-	}
-	if (n_harmed == 0)
-		return "";
-	if (n_unknown > 0)
-		strbuf_printf(&sb,
-			"The min ISR of %s is unknown, so the next list may be incomplete. ",
-			str_counted(ar, n_unknown, "topic"));
-	strbuf_put(&sb, "For a rolling restart of all brokers, ");
-	put_accept(&sb, &pattern, n_harmed);
-	return strbuf_to_arena(&sb, ar);
-}
-
 static const char *wait_advice(const struct cluster *cl, const struct whatif *wi, struct arena *ar)
 {
 	struct ids to_start = { 0 };
@@ -364,6 +285,10 @@ static const char *wait_advice(const struct cluster *cl, const struct whatif *wi
 		begin_sentence(&sb);
 		strbuf_put(&sb, "Wait for the moves of these partitions.");
 	}
+	if (wi->awaits_count) {
+		begin_sentence(&sb);
+		strbuf_put(&sb, "Try again, because the offsets may show that no record is lost.");
+	}
 	return strbuf_to_arena(&sb, ar);
 }
 
@@ -373,13 +298,13 @@ struct doubt_text {
 	const char *what, *advice;
 };
 
-static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
+static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct arena *ar)
 {
 	static const char again[] = "Try again in a moment.";
-	static const char rights[] = "Try again, or check the rights of this login.";
-	int32_t node = wi->doubt_node;
+	const char *rights = doubt->is_lasting ? "Check the rights of this login." : again;
+	int32_t node = doubt->node;
 
-	switch (wi->doubt) {
+	switch (doubt->kind) {
 	case STOP_OTHER_CLUSTER:
 		return (struct doubt_text){ "The profile expects another cluster",
 			"Check the profile's servers and its cluster-id." };
@@ -400,20 +325,20 @@ static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
 			"See the ids with kafops brokers." };
 	case STOP_UNREAD:
 		return (struct doubt_text){
-			arena_printf(ar, "The state of topic %s is unknown", wi->doubt_topic), again
+			arena_printf(ar, "The state of topic %s is unknown", doubt->topic), again
 		};
 	case STOP_LATE_ISR:
 		return (struct doubt_text){
 			arena_printf(ar,
 				"Before Kafka 2.7, brokers report an ISR up to a minute late. The "
 				"protocol version of broker %d is %s",
-				node, wi->is_doubt_lasting ? "older" : "unknown"),
+				node, doubt->is_lasting && !doubt->why ? "older" : "unknown"),
 			"Use --zookeeper."
 		};
 	case STOP_NO_MIN_ISR:
-		return (struct doubt_text){ arena_printf(ar, "The min ISR of topic %s is unknown",
-						    wi->doubt_topic),
-			wi->doubt_why ? rights : again };
+		return (struct doubt_text){
+			arena_printf(ar, "The min ISR of topic %s is unknown", doubt->topic), rights
+		};
 	case STOP_UNPROBED:
 		return (struct doubt_text){ "Can't check whether ZooKeeper works", rights };
 	case STOP_NO_DIRS:
@@ -422,7 +347,7 @@ static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
 				"Broker %d may have topics that aren't listed, and its log dirs "
 				"are unknown",
 				node),
-			wi->doubt_why ? rights : again
+			rights
 		};
 	case STOP_UNLISTED:
 		return (struct doubt_text){
@@ -435,13 +360,36 @@ static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
 	case STOP_CRITICAL_PROBLEM:
 		return (struct doubt_text){ "The cluster has a critical problem",
 			"Read the problem in the overview first. A restart can make it worse." };
+	case STOP_UNPROBED_CONTROLLER:
+		return (struct doubt_text){ "Can't check whether the controller works", rights };
+	case STOP_SHORT_ISR:
+		return (struct doubt_text){ arena_printf(ar,
+						    "The min ISR of topic %s is unknown, and not "
+						    "all of its other replicas are in sync",
+						    doubt->topic),
+			again };
+	case STOP_NO_SETTINGS:
+		return (struct doubt_text){ arena_printf(ar,
+						    "A next leader may keep fewer records, and the "
+						    "settings of broker %d are unknown",
+						    node),
+			rights };
+	case STOP_NO_SIZES:
+		return (struct doubt_text){
+			arena_printf(ar,
+				"A next leader may have deleted records already, and the log dirs "
+				"of broker %d are unknown",
+				node),
+			rights
+		};
+	case STOP_NO_CONFIG:
 	case STOP_NO_OFFSETS:
 		return (struct doubt_text){
 			arena_printf(ar,
-				"Can't check whether topic %s would lose records, because a query "
-				"for its offsets has failed",
-				wi->doubt_topic),
-			"Try again. If it keeps failing, --accept-data-loss skips this check."
+				"Broker %d has a smaller replica of topic %s, and kafops can't "
+				"check whether it has deleted records",
+				node, doubt->topic),
+			rights
 		};
 	case STOP_PENDING:
 	case STOP_NO_DOUBT:
@@ -451,6 +399,44 @@ static struct doubt_text doubt_text(const struct whatif *wi, struct arena *ar)
 			? "kafops is waiting for newer data"
 			: arena_printf(ar, "Broker %d hasn't answered yet", node),
 		again };
+}
+
+static void put_doubt(struct strbuf *sb, const struct whatif_doubt *doubt, struct arena *ar)
+{
+	begin_sentence(sb);
+	strbuf_put(sb, doubt_text(doubt, ar).what);
+	if (doubt->why)
+		strbuf_printf(sb, ": %s", doubt->why);
+	strbuf_putc(sb, '.');
+}
+
+/* Each gap that the printed options accept is named. */
+static const char *doubts_text(const struct whatif *wi, struct arena *ar)
+{
+	SCOPED_STRBUF(sb);
+
+	if (wi->verdict == STOP_UNKNOWN && !wi->doubts_only_gaps) {
+		put_doubt(&sb, &wi->doubt, ar);
+	} else {
+		for (size_t i = 0; i < wi->n_gaps; i++)
+			if (!wi->gaps[i].is_accepted)
+				put_doubt(&sb, &wi->gaps[i].doubt, ar);
+	}
+	return strbuf_to_arena(&sb, ar);
+}
+
+static const char *skipped_text(const struct whatif *wi, struct arena *ar)
+{
+	SCOPED_STRBUF(sb);
+
+	for (size_t i = 0; i < wi->n_gaps; i++) {
+		if (!wi->gaps[i].is_accepted)
+			continue;
+		begin_sentence(&sb);
+		strbuf_printf(&sb, "You accept %s.", wi->gaps[i].name);
+		put_doubt(&sb, &wi->gaps[i].doubt, ar);
+	}
+	return strbuf_to_arena(&sb, ar);
 }
 
 static const char *down_text(const struct stop_question *question, struct arena *ar)
@@ -514,17 +500,18 @@ struct whatif_text whatif_text_of(
 		[STOP_WAIT] = "WAIT   It isn't safe yet to stop",
 		[STOP_NEVER] = "NEVER SAFE   Waiting won't make it safe to stop",
 		[STOP_UNKNOWN] = "UNKNOWN   kafops can't tell whether it is safe to stop" };
-	struct whatif_text text = { .doubt = "",
+	bool has_no_probe = question->cl->reassigning_fact.know == KNOW_ABSENT;
+	struct whatif_text text = { .doubt = doubts_text(wi, ar),
 		.harm = harm_text(question->cl, wi, ar),
 		.cause = cause_text(wi, ar),
 		.advice = "",
-		.accept = wi->verdict == STOP_NEVER ? accept_advice(question, wi, ar) : "",
+		.skipped = skipped_text(wi, ar),
 		.rest = rest_text(wi, ar),
 		.down = down_text(question, ar) };
 
 	text.headline = arena_printf(ar, "%s %s.", headlines[wi->verdict],
 		nodes_text(question->cl, &question->nodes, ar));
-	if (wi->verdict == STOP_SAFE && cluster_controller_unchecked(question->cl))
+	if (wi->verdict == STOP_SAFE && has_no_probe && cluster_controller_unchecked(question->cl))
 		text.doubt = arena_printf(ar, "Can't check whether the controller works: %s.",
 			cluster_controller_unchecked(question->cl));
 	if (wi->verdict == STOP_WAIT)
@@ -533,14 +520,11 @@ struct whatif_text whatif_text_of(
 		text.advice = offline_dir_advice(question, ar);
 	if (!text.advice)
 		text.advice = lasting_advice(question->cl, wi, question->nodes.n, ar);
-	if (wi->verdict == STOP_UNKNOWN) {
-		struct doubt_text doubt = doubt_text(wi, ar);
-
-		text.doubt = arena_printf(ar, "%s%s%s.", doubt.what, wi->doubt_why ? ": " : "",
-			wi->doubt_why ? wi->doubt_why : "");
-		text.advice = doubt.advice;
-	}
-	if (cluster_controller_hangs(question->cl) && wi->doubt != STOP_OTHER_CLUSTER) {
+	if (wi->verdict == STOP_UNKNOWN && wi->doubt.kind == STOP_SHORT_ISR)
+		text.advice = wait_advice(question->cl, wi, ar);
+	else if (wi->verdict == STOP_UNKNOWN)
+		text.advice = doubt_text(&wi->doubt, ar).advice;
+	if (cluster_controller_hangs(question->cl) && wi->doubt.kind != STOP_OTHER_CLUSTER) {
 		bool is_new = problems_controller_is_new(question->problems, question->cl);
 
 		text.doubt =

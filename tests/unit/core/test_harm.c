@@ -53,7 +53,7 @@ static void a_mistyped_check_is_refused_with_the_right_values(void **state)
 	struct err err = { 0 };
 
 	assert_null(consent_pattern_new("orders,unchecked:setings", &err));
-	assert_non_null(strstr(err.text, "\"unchecked:setings\". Write unchecked:settings or"));
+	assert_non_null(strstr(err.text, "\"unchecked:setings\". Write unchecked:settings,"));
 }
 
 static void a_confirmation_covers_only_what_was_shown(void **state)

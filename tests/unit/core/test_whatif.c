@@ -16,6 +16,7 @@
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
+#include "view/brokers/whatif_consent.h"
 #include "view/brokers/whatif_text.h"
 
 #define BROKER(id) \
@@ -125,7 +126,7 @@ static const char *stopping(const char *nodes)
 static void assert_unknown(const char *nodes, enum stop_doubt doubt)
 {
 	stopping(nodes);
-	assert_int_equal(wi.doubt, doubt);
+	assert_int_equal(wi.doubt.kind, doubt);
 	assert_int_equal(wi.verdict, STOP_UNKNOWN);
 }
 
@@ -141,7 +142,7 @@ static int stop(void **unused)
 {
 	whatif_fini(&wi);
 	ids_fini(&question.nodes);
-	pattern_free(&question.accepted);
+	pattern_free(&question.consent.pattern);
 	arena_free(&ar);
 	fixture_free(&fx);
 	return 0;
@@ -248,7 +249,7 @@ static void only_the_accepted_topics_may_suffer(void **unused)
 
 	with_zookeeper(TOPIC("__consumer_offsets", "2") STATE("__consumer_offsets", "2", "2")
 			TOPIC("tmp", "1") STATE("tmp", "1", "1"));
-	question.accepted = pattern_new("tmp", &err);
+	question.consent.pattern = pattern_new("tmp", &err);
 	assert_string_equal(stopping("1"), "safe: tmp offline! 1>-1 []");
 	assert_string_equal(stopping("2"), "never: __consumer_offsets offline! 2>-1 []");
 }
@@ -308,7 +309,7 @@ static void brokers_alone_must_list_their_topics_and_report_isrs_at_once(void **
 	assert_unknown("3", STOP_NO_DIRS);
 	connect_brokers("2.6");
 	assert_unknown("3", STOP_LATE_ISR);
-	assert_true(wi.is_doubt_lasting);
+	assert_true(wi.doubt.is_lasting);
 }
 
 static void a_restarted_broker_is_not_in_sync_by_old_metadata(void **unused)
@@ -331,7 +332,7 @@ static void the_quorum_keeps_a_majority_of_caught_up_controllers(void **unused)
 	struct err err = { 0 };
 
 	with_kraft((struct voter){ 103, 0, 400 });
-	question.accepted = pattern_new(".*", &err);
+	question.consent.pattern = pattern_new(".*", &err);
 	assert_string_equal(stopping("103"), "safe");
 	assert_string_equal(stopping("1"), "safe: __cluster_metadata leader-moves 1>-1 [2,103]");
 	assert_string_equal(stopping("1,103"), "never: __cluster_metadata quorum-lost! 1>-1 [2]");
@@ -384,10 +385,29 @@ static struct whatif_text text_accepting(const char *pattern)
 {
 	struct err err = { 0 };
 
-	pattern_free(&question.accepted);
-	question.accepted = pattern ? pattern_new(pattern, &err) : NULL;
+	pattern_free(&question.consent.pattern);
+	question.consent.pattern = pattern ? pattern_new(pattern, &err) : NULL;
 	stopping("1");
 	return whatif_text_of(&question, &wi, ar);
+}
+
+static const char *advice_accepting(const char *pattern)
+{
+	text_accepting(pattern);
+	return whatif_consent_advice(&question, &wi, ar);
+}
+
+static void an_unclean_leader_needs_consent_for_its_loss_too(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1,2,3") STATE("a", "1", "1")
+			CONFIG("a", "unclean.leader.election.enable", "true"));
+	text_accepting("a");
+	assert_int_equal(wi.verdict, STOP_WAIT);
+	question.consent.accepts_loss = true;
+	text_accepting(NULL);
+	assert_int_equal(wi.verdict, STOP_WAIT);
+	text_accepting("a");
+	assert_int_equal(wi.verdict, STOP_SAFE);
 }
 
 static void the_advised_pattern_accepts_all_lasting_harm(void **unused)
@@ -402,9 +422,9 @@ static void the_advised_pattern_accepts_all_lasting_harm(void **unused)
 		"1 partition would be online but under min ISR: c. "
 		"That stops producers with acks=all.");
 	assert_null(strstr(text.advice, "--accept"));
-	assert_string_equal(text.accept, "To accept the outage, use --accept 'a\\.b|c'");
+	assert_string_equal(advice_accepting(NULL), "To accept the outage, use --accept 'a\\.b|c'");
 	assert_string_equal(
-		text_accepting("a.*").accept, "To accept the outage, use --accept 'a.*|c'");
+		advice_accepting("a.*"), "To accept the outage, use --accept 'a\\.b|c'");
 	text = text_accepting("a\\.b|c");
 	assert_int_equal(wi.verdict, STOP_SAFE);
 	assert_non_null(strstr(text.rest, "You accept that 1 partition would be offline: a.b."));
@@ -415,26 +435,25 @@ static void one_pattern_serves_a_rolling_restart(void **unused)
 	with_zookeeper(TOPIC("a", "1") STATE("a", "1", "1") TOPIC("b", "2,3") STATE("b", "2", "2,3")
 			MIN_ISR("b", "2") TOPIC("c", "1,2,3") STATE("c", "1", "1,2,3")
 				MIN_ISR("c", "2"));
-	assert_string_equal(text_accepting(NULL).accept, "To accept the outage, use --accept a");
-	assert_string_equal(whatif_restart_advice(&question, ar),
+	assert_string_equal(advice_accepting(NULL), "To accept the outage, use --accept a");
+	assert_string_equal(whatif_restart_advice(&question, &wi, ar),
 		"For a rolling restart of all brokers, use --accept 'a|b'");
 	text_accepting("a|b");
-	assert_string_equal(whatif_restart_advice(&question, ar), "");
+	assert_string_equal(whatif_restart_advice(&question, &wi, ar), "");
 	assert_true(str_starts(stopping("2"), "safe"));
 	assert_true(str_starts(stopping("3"), "safe"));
 }
 
-static void only_a_very_long_pattern_is_not_printed(void **unused)
+static void the_advice_for_many_topics_says_how_to_list_them(void **unused)
 {
 	const char *topics = "";
 
-	for (int i = 0; i < 20; i++)
+	for (int i = 0; i < 21; i++)
 		topics = arena_printf(
 			ar, "%s" TOPIC("t%d", "1") STATE("t%d", "1", "1"), topics, i, i);
 	with_zookeeper(topics);
-	assert_non_null(strstr(text_accepting(NULL).accept, "|t19"));
-	assert_non_null(strstr(
-		text_accepting(arena_printf(ar, "%01990d", 0)).accept, "matches all 20 topics"));
+	assert_non_null(strstr(advice_accepting(NULL), "--accept PATTERN. "));
+	assert_non_null(strstr(advice_accepting(NULL), "To list the topics, add --output tsv"));
 }
 
 static void only_ids_and_ranges_are_a_list(void **unused)
@@ -505,6 +524,7 @@ UNIT_MAIN()
 		TEST(min_isr_above_the_replication_factor_is_never_safe),
 		TEST(the_default_min_isr_is_that_of_the_next_leader),
 		TEST(an_unclean_election_is_not_safe),
+		TEST(an_unclean_leader_needs_consent_for_its_loss_too),
 		TEST(only_the_accepted_topics_may_suffer),
 		TEST(a_move_stalls_without_its_target_and_frees_its_source),
 		TEST(a_topic_that_is_being_deleted_only_stalls),
@@ -520,7 +540,7 @@ UNIT_MAIN()
 		TEST(the_advised_pattern_accepts_all_lasting_harm),
 		TEST(consumers_stop_under_min_isr_from_kafka_3_7_on),
 		TEST(one_pattern_serves_a_rolling_restart),
-		TEST(only_a_very_long_pattern_is_not_printed),
+		TEST(the_advice_for_many_topics_says_how_to_list_them),
 		TEST(only_ids_and_ranges_are_a_list),
 	};
 
