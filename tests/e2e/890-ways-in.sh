@@ -205,7 +205,7 @@ proxy()
     ok '... and is live again when the proxy is back' wait_text -E "$live"
     quit
     way=(--bootstrap-server "127.0.0.1:$BROKER1_REMOTE_PORT")
-    ok 'kafops info works without a tunnel' exits_with 0 info
+    ok 'without a tunnel, kafops info exits with 5' exits_with 5 info
     ok '... and names --proxy' said '--proxy socks5://'
     ok '... and --map-address' said '--map-address broker-2.kafka.invalid:9092='
 }
