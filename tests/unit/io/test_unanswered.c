@@ -217,6 +217,31 @@ static void a_note_of_release_1_2_opens_whole(void **unused)
 	assert_int_equal(note.v[0].sent.ms, 1799119650521);
 }
 
+static enum unanswered_verdict look(int64_t started, int64_t at)
+{
+	static const int32_t broker = 1;
+	struct unanswered_request request = { .cluster_id = "c",
+		.broker = broker,
+		.sent = { START + at },
+		.only_looks = true,
+		.started = { START + started } };
+
+	err_init(&why);
+	return unanswered_claim(&request, &broker, 1, &why);
+}
+
+static void a_folder_lasts_only_if_it_was_old_when_the_command_started(void **unused)
+{
+	char first_use[PATH_MAX];
+
+	assert_int_equal(look(0, 0), UNANSWERED_NEW_FOLDER);
+	assert_int_equal(look(0, DAY), UNANSWERED_NEW_FOLDER);
+	assert_int_equal(look(UNANSWERED_LASTING_MS - SECOND, DAY), UNANSWERED_NEW_FOLDER);
+	assert_int_equal(look(UNANSWERED_LASTING_MS, DAY), UNANSWERED_SEND);
+	str_printf(first_use, sizeof(first_use), "%s/kafops/first-use", folder);
+	assert_int_equal(unlink(first_use), 0);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -232,6 +257,7 @@ UNIT_MAIN()
 		TEST(a_damaged_note_counts_as_one_request_at_each_broker),
 		TEST(an_outage_is_as_old_as_its_first_open_request),
 		TEST(a_note_of_release_1_2_opens_whole),
+		TEST(a_folder_lasts_only_if_it_was_old_when_the_command_started),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
