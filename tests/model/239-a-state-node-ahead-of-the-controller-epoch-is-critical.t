@@ -11,6 +11,15 @@ stat mtime=1009990
 znode /controller_epoch 6
 tick 60000
 expect no truths
+# A state node that was written after the epoch counts at once, if the epoch is read later.
+stat mtime=1065000
+znode /brokers/topics/pay/partitions/1/state {"controller_epoch":7,"leader":2,"version":1,"leader_epoch":0,"isr":[2,1]}
+stat mtime=1009990
+znode /controller_epoch 6
+expect truth controller epoch too low: /controller_epoch
+stat mtime=1066000
+znode /brokers/topics/pay/partitions/1/state {"controller_epoch":5,"leader":2,"version":1,"leader_epoch":0,"isr":[2,1]}
+expect no truths
 # The epoch was deleted, and an election has created it again.
 stat mtime=1070000
 znode /controller_epoch 1

@@ -90,23 +90,18 @@ static dur_ms lead_of(const struct problem_scan *scan, wall_ms written)
 
 /*
  * In an election, kafops can read a new state node while it still has the old epoch. That can't
- * explain a state node that is older than the epoch, or than its reading. The second comparison
- * uses this host's clock, so it needs a confirmation if one election would be enough.
+ * explain a state node that is older than the epoch, or than its reading. Before IBP 2.7, only the
+ * second holds, because a leader keeps the high epoch when it writes an ISR.
  */
-static bool is_certain(const struct problem_scan *scan, const struct ahead *ahead, int32_t epoch)
+static bool is_certain(const struct problem_scan *scan, wall_ms written)
 {
-	const struct cluster *cl = scan->cl;
-	const dur_ms margin = problem_rules[PROBLEM_EPOCH_BEHIND].hold;
-	wall_ms written = ahead->oldest_write;
-	bool is_one_election = ahead->highest->controller_epoch - 1 == epoch;
+	enum { CLOCK_MARGIN_MS = 2000 };
 
 	if (written.ms == 0)
 		return false;
-	if (written.ms < cl->zk.epoch_written.ms)
+	if (written.ms < scan->cl->zk.epoch_written.ms)
 		return true;
-	if (lead_of(scan, written) < margin)
-		return false;
-	return !is_one_election || cluster_confirms_age(cl, written, margin);
+	return lead_of(scan, written) >= CLOCK_MARGIN_MS;
 }
 
 void scan_epoch(const struct problem_scan *scan)
@@ -129,7 +124,7 @@ void scan_epoch(const struct problem_scan *scan)
 	SCOPED_STRBUF(data);
 	SCOPED_STRBUF(what);
 
-	si.is_certain = is_certain(scan, &ahead, epoch);
+	si.is_certain = is_certain(scan, ahead.oldest_write);
 	si.is_recent = lead_of(scan, ahead.oldest_write) < 0;
 	if (highest <= HIGHEST_REPAIRABLE) {
 		si.advice = is_missing ? &create_advice : &raise_advice;
