@@ -97,7 +97,8 @@ struct effect {
 struct counted_log {
 	const char *topic;
 	int32_t partition, next_leader;
-	uint32_t round; /* the first that queries them; 0: whatif_offsets_need hasn't listed it */
+	uint32_t round;   /* the first that queries them; 0: whatif_offsets_need hasn't listed it */
+	bool is_repeated; /* an earlier round had no failure, but lacked an answer */
 };
 
 struct stop_question {

@@ -23,10 +23,11 @@ static int log_cmp(const void *a, const void *b)
 }
 
 /*
- * True: the offsets are still to come. A log stays listed once it is, because the sizes of busy
+ * NULL: it needs no query. A log stays listed once it is, because the sizes of busy
  * replicas differ now and then, and each new entry makes the verdict wait.
  */
-static bool list_log(struct stop_survey *su, const struct effect *base, bool needs_offsets)
+static struct counted_log *list_log(
+	struct stop_survey *su, const struct effect *base, bool needs_offsets)
 {
 	const struct whatif *earlier = su->earlier;
 	const struct counted_log *listed = NULL;
@@ -36,12 +37,19 @@ static bool list_log(struct stop_survey *su, const struct effect *base, bool nee
 
 	if (earlier->n_logs > 0)
 		listed = bsearch(&log, earlier->logs, earlier->n_logs, sizeof(log), log_cmp);
-	if (listed && listed->next_leader == log.next_leader)
+	if (listed && listed->next_leader == log.next_leader) {
 		log.round = listed->round;
+		log.is_repeated = listed->is_repeated;
+	}
 	if (!su->question->is_live || (!needs_offsets && log.round == 0))
-		return false;
+		return NULL;
 	*array_push(su->wi->logs, su->wi->n_logs, su->wi->cap_logs) = log;
-	return needs_offsets && (log.round == 0 || su->cl->traffic->n_rounds < log.round);
+	return &su->wi->logs[su->wi->n_logs - 1];
+}
+
+static bool is_queried(const struct stop_survey *su, const struct counted_log *log)
+{
+	return log->round != 0 && su->cl->traffic->n_rounds >= log->round;
 }
 
 static void await_answer(struct stop_survey *su, int32_t broker)
@@ -122,7 +130,8 @@ static const char *offsets_failure(const struct newcomer *nc, const struct parti
 }
 
 /* The next leader's replica is smaller than the leader's, and no answer shows why. */
-static void check_smaller_replica(struct stop_survey *su, const struct newcomer *nc)
+static void check_smaller_replica(
+	struct stop_survey *su, const struct newcomer *nc, struct counted_log *listed)
 {
 	const struct partition_log *log = traffic_log(su->cl->traffic, nc->tp->name, nc->pt->id);
 	struct whatif_doubt doubt = { .node = nc->broker, .topic = nc->tp->name };
@@ -138,10 +147,16 @@ static void check_smaller_replica(struct stop_survey *su, const struct newcomer 
 	doubt.kind = STOP_NO_OFFSETS;
 	doubt.is_lasting = refuses_offsets(log);
 	doubt.why = offsets_failure(nc, log);
-	if (doubt.why)
-		survey_gap(su, UNCHECKED_OFFSETS, doubt);
-	else
+	if (!doubt.why && !listed->is_repeated) {
+		listed->round = 0;
+		listed->is_repeated = true;
+		su->wi->awaits_offsets = true;
 		await_answer(su, BROKER_NONE);
+		return;
+	}
+	if (!doubt.why)
+		doubt.why = "the brokers don't report its offsets";
+	survey_gap(su, UNCHECKED_OFFSETS, doubt);
 }
 
 /* ---- the harms ---- */
@@ -197,8 +212,8 @@ static enum default_id survey_records(
 	bool awaits_config = su->question->is_live && loss.needs_offsets &&
 		nc->tp->config_fact.know == KNOW_UNKNOWN &&
 		!poll_failure(su->cl, NULL, POLL_TOPIC_CONFIGS);
-	/* The topic's retention decides which offsets the round queries. */
-	bool awaits_offsets = !awaits_config && list_log(su, base, loss.needs_offsets);
+	struct counted_log *listed = list_log(su, base, loss.needs_offsets);
+	bool awaits_offsets = listed && loss.needs_offsets && !is_queried(su, listed);
 
 	su->wi->awaits_offsets |= awaits_offsets;
 	if (awaits_offsets || awaits_config) {
@@ -209,10 +224,12 @@ static enum default_id survey_records(
 		add_loss(su, nc, &loss, *base);
 		return loss.setting;
 	}
-	if (su->question->is_live && loss.is_unchecked)
-		check_smaller_replica(su, nc);
 	if (!su->question->is_live && !su->unrecorded)
 		su->unrecorded = newcomer_unchecked_text(nc, su->wi->ar);
+	if (listed && loss.is_unchecked)
+		check_smaller_replica(su, nc, listed);
+	else if (listed)
+		listed->is_repeated = false;
 	return DEFAULTS;
 }
 

@@ -97,12 +97,12 @@ static void add_missing_records(
 	struct log_removal expired = log_removal_of(nc->cl, nc->tp, nc->pt, by_time);
 	bool has_answered = log && log->follower.is_known && log->follower.broker == nc->broker;
 
-	if (!has_answered || log->range.start < 0 || expired.records < 0)
+	if (!has_answered || log->range.start < 0)
 		return;
-	loss->is_unchecked = false;
 	int64_t missing = log->follower.start - log->range.start;
 
-	if (missing <= expired.records)
+	loss->is_unchecked = missing > 0 && expired.records < 0;
+	if (loss->is_unchecked || missing <= larger(expired.records, 0))
 		return;
 	loss->cause = LOSS_BY_SHORT_REPLICA;
 	loss->amount = expired;
