@@ -8,14 +8,13 @@ import re
 import socket
 import struct
 import subprocess
-import sys
 import time
 from pathlib import Path
 from statistics import mean
 
 from cluster import PLAN, SANDBOX, sandbox
 from terminal import LOADED, Console, both_consoles, first_screen_ms, idle_shares
-from turns import PROGRAMS, background, command_figure, command_ms, figure, now_ms, take_turns
+from turns import PROGRAMS, command_figure, command_ms, count_trips, figure, now_ms, take_turns
 from verdict import DELAY, OURS, SHARE, TIME, TRIPS, Peer, Row
 
 TOPICS = [f"bench-{number}" for number in range(80)]
@@ -131,17 +130,9 @@ def idle(pids, source):
     yield Row("A broker with that console", f"{watched:.1f} %", notes=[f"{alone:.1f} % without"])
 
 
-def count_trips(program, command, text, ports):
-    with background(sys.executable, Path(__file__).with_name("slow_link.py"), *ports) as link:
-        address = link.stdout.readline().strip()
-        command_ms([program, command, "--bootstrap-server", address], text, 1)
-        link.kill()
-        return int(link.stdout.readlines()[-1])
-
-
 def trips(ports):
     for command, text in ("describe", "bench-"), ("status", "HEALTHY"), ("groups", "group-"):
-        samples = take_turns(5, lambda program: count_trips(program, command, text, ports))
+        samples = take_turns(5, lambda program: count_trips(program, [command], text, ports))
         yield figure(f"`{command}`, slow link", TRIPS, samples)
 
 

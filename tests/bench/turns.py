@@ -5,6 +5,7 @@ import contextlib
 import functools
 import os
 import subprocess
+import sys
 import tempfile
 import time
 from pathlib import Path
@@ -84,6 +85,14 @@ def background(*args):
             yield process
         finally:
             process.kill()
+
+
+def count_trips(program, args, text, ports):
+    with background(sys.executable, Path(__file__).with_name("slow_link.py"), *ports) as link:
+        address = link.stdout.readline().strip()
+        command_ms([program, *args, "--bootstrap-server", address], text, 1)
+        link.kill()
+        return int(link.stdout.readlines()[-1])
 
 
 @contextlib.contextmanager

@@ -29,6 +29,8 @@ ok '15 % more time passes' passes '| 1.15 |  |' TIME '[115] * 7' "$steady"
 ok '25 % more time fails' fails 'FAILED: worse than the release' TIME '[125] * 7' "$steady"
 ok '15 % more memory fails' fails FAILED MEMORY '[115] * 7' "$steady"
 ok 'one more round trip fails' fails FAILED TRIPS '[7] * 7' '[6] * 7'
+ok 'a check for harm may take one more round trip' passes '| 7 trips |' ONE_MORE_TRIP '[7] * 7' '[6] * 7'
+ok '... but not two' fails FAILED ONE_MORE_TRIP '[22] * 7' '[20] * 7'
 ok 'one more millisecond passes' passes 2.00 TIME '[2] * 7' '[1] * 7'
 ok 'three disturbed turns fail nothing' passes '| 1.00 |  |' TIME '[900] * 3 + [100] * 4' "$steady"
 ok 'five of seven are unclear' passes unclear TIME '[900] * 5 + [100] * 2' "$steady"

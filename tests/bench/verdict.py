@@ -22,6 +22,7 @@ TIME = Kind("ms", limit=1.2, slack=2)
 DELAY = Kind("ms", limit=1.5, slack=5)
 MEMORY = Kind("MB", limit=1.1)
 TRIPS = Kind("trips", limit=1.1)  # the count of `groups` varies by one
+ONE_MORE_TRIP = Kind("trips", limit=1, slack=1)
 SHARE = Kind("%")
 
 
