@@ -11,6 +11,7 @@ from typing import Callable, NamedTuple
 import moves
 import resets
 import states
+import stops
 import topic_changes
 from history import History
 from program import SCRATCH, Answer, Unusable
@@ -136,9 +137,17 @@ def run_moves(version, seed, numbers):
     return report(version, seed, histories)
 
 
+def run_stops(version, seed, numbers):
+    histories = [stops.StopHistory(seed, number, Change(stops.stop_leader)) for number in map(int, numbers)]
+    phase("stops", histories, stops.StopHistory.play, threads=1)
+    return report(version, seed, histories)
+
+
 def main(version, seed, sample_seconds, *numbers):
     if version.endswith("-moves"):
         return run_moves(version, seed, numbers)
+    if version.endswith("-stops"):
+        return run_stops(version, seed, numbers)
     histories = [History(seed, number, CHANGES[number % len(CHANGES)]) for number in map(int, numbers)]
     run(histories, int(sample_seconds))
     phase("end", histories, lambda history: history.reader.stop())

@@ -6,7 +6,7 @@
 #   run.sh VERSION   the short run
 #   run.sh           `make truth-records`
 #
-# From outside: RECORDS_PROGRAM (another kafops), RECORDS_VERSIONS (VERSION[-tiered|-moves]:HISTORIES...),
+# From outside: RECORDS_PROGRAM (another kafops), RECORDS_VERSIONS (VERSION[-tiered|-moves|-stops]:HISTORIES...),
 # RECORDS_ONLY (the numbers of histories), SEED. KEEP=1 keeps the story of each history.
 
 # shellcheck source=../lib/harness.sh
@@ -14,9 +14,11 @@
 # shellcheck source=../e2e/groups-lib.sh
 . "$(dirname "$0")/../e2e/groups-lib.sh"
 
-runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56 4.4.0-moves:35 2.8.2-moves:35} sample_seconds=60
+runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56 4.4.0-moves:35 2.8.2-moves:35 4.4.0-stops:3 2.8.2-stops:3}
+sample_seconds=60
 [ $# = 0 ] || runs=$1:42 sample_seconds=12
 [[ ${1:-} != *-moves ]] || runs=$1:7
+[[ ${1:-} != *-stops ]] || runs=$1:1
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 
 options=(--broker-jvm -Xmx512m)
@@ -26,7 +28,7 @@ for setting in log.retention.check.interval.ms=500 log.initial.task.delay.ms=0 l
     options+=(--set "*:$setting")
 done
 
-# For moves.py. Broker 3 has static and dynamic defaults of its own, and broker 2 only another unit.
+# For moves.py and stops.py. Broker 3 has static and dynamic defaults of its own, and broker 2 only another unit.
 # A follower writes each fetch into one segment, so it fetches one batch at a time.
 unequal_cluster()
 {
@@ -44,8 +46,8 @@ for run in $runs; do
     read -ra numbers <<<"${RECORDS_ONLY:-$(seq -s ' ' "${run#*:}")}"
     tiered=()
     [[ $version != *-tiered ]] || tiered=(--tiered)
-    if [[ $version = *-moves ]]; then
-        unequal_cluster "${version%-moves}"
+    if [[ $version = *-moves || $version = *-stops ]]; then
+        unequal_cluster "${version%-*}"
     else
         groups_cluster "${version%-tiered}" 1 "${options[@]}" "${tiered[@]}"
     fi
