@@ -61,6 +61,7 @@ libapp_a_SOURCES = \
 	src/app/session/operate_rescue.c \
 	src/app/session/session.c \
 	src/app/session/session_configs.c \
+	src/app/session/session_consumers.c \
 	src/app/session/session_inquiry.c \
 	src/app/session/session_live.c \
 	src/app/session/session_memory.c \

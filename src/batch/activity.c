@@ -7,6 +7,7 @@
 #include "batch/wait.h"
 #include "core/groups/readers.h"
 #include "core/rounds/activity.h"
+#include "core/zookeeper/zkconsumers.h"
 #include "view/list/activity_fields.h"
 
 enum { CHECK_EVERY_MS = 1000 }; /* not every event wakes a batch command */
@@ -61,7 +62,9 @@ bool batch_read_activity(struct batch_job *job)
 			job, "dates and groups come from the brokers. Leave out --from zookeeper");
 		return false;
 	}
-	if (!batch_read_round(job, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY }))
+	unsigned of_groups = NEED_LAG | NEED_VISIBILITY | NEED_ZOOKEEPER_GROUPS;
+
+	if (!batch_read_round(job, (struct need){ .facts = of_groups }))
 		return false;
 	struct need need = batch_need(job, NEED_OFFSETS);
 
@@ -107,8 +110,10 @@ static const char *why_groups_are_unknown(const struct batch_job *job)
 {
 	const struct traffic *tr = job->cl->traffic;
 
-	if (!job->opt->without_groups || tr->has_all_readers)
+	if (!job->opt->without_groups)
 		return NULL;
+	if (tr->has_all_readers)
+		return zk_consumers_failure(tr->zk_consumers);
 	for (size_t i = 0; i < tr->n_groups; i++)
 		if (tr->groups[i]->failure)
 			return tr->groups[i]->failure;

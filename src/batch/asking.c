@@ -41,6 +41,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	as->ask.zookeeper = opt->has_zookeeper && (opt->from != FROM_BROKERS || !has_bootstrap(reach));
 	as->ask.only_brokers = opt->from == FROM_BROKERS;
 	as->ask.counts_config_changes = command == &cmd_info;
+	as->ask.reads_consumers = opt->value[OPT_OLDER_THAN] != NULL || opt->without_groups;
 	as->ask.no_states = command->no_states && opt->sample == 0;
 	as->ask.watch = opt->watch || opt->sample > 0 || command->act != NULL;
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;

@@ -167,6 +167,7 @@ libcore_a_SOURCES = \
 	include/core/traffic/traffic.h \
 	include/core/transactions/transactions.h \
 	include/core/world/world_facts.h \
+	include/core/zookeeper/zkconsumers.h \
 	include/core/zookeeper/zkdata.h \
 	include/core/zookeeper/zkpath.h \
 	src/core/change/address_map.c \
@@ -516,6 +517,7 @@ libcore_a_SOURCES = \
 	src/core/traffic/newest.c \
 	src/core/traffic/step.c \
 	src/core/transactions/transactions.c \
+	src/core/zookeeper/zkconsumers.c \
 	src/core/zookeeper/zkdata.c \
 	src/core/zookeeper/zkdata_assign.c \
 	src/core/zookeeper/zkdata_broker.c \

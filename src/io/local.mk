@@ -152,6 +152,7 @@ libio_a_SOURCES = \
 	src/io/who.c \
 	src/io/write/port_write.c \
 	src/io/zookeeper/zk.c \
+	src/io/zookeeper/zk_consumers.c \
 	src/io/zookeeper/zk_frames.c \
 	src/io/zookeeper/zk_frames.h \
 	src/io/zookeeper/zk_lanes.c \

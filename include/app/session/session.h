@@ -30,6 +30,7 @@ struct session_ask {
 	bool zookeeper;
 	bool only_brokers;       /* of ZooKeeper nothing but who the brokers are */
 	bool counts_config_changes;
+	bool reads_consumers;    /* the command is going to read the groups that commit to ZooKeeper */
 	bool no_states;          /* of ZooKeeper neither states of partitions nor configs */
 	bool memory;             /* what was seen of deletions is read from the state folder and kept there (io/files/memory) */
 	bool watch;              /* of a command: go on looking after the first answer */

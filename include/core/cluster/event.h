@@ -33,6 +33,7 @@
 struct disks;
 struct metadata_answer;
 struct outcome;
+struct zk_consumers;
 
 enum event_kind {
 	EV_CONN,             /* u.conn */
@@ -59,6 +60,7 @@ enum event_kind {
 	EV_MIGRATION,        /* u.migration */
 	EV_ROOT,             /* the chroot: present or absent; `name` is the first node of it that is missing. Where no Kafka cluster is there, but
 	                      * one is near, `why` says so: "There is one at /kafka-prod." */
+	EV_CONSUMERS,        /* u.consumers: the answer to zk_read_consumers. The session takes it, and no trace holds it */
 	/* What brokers say; source is SOURCE_BROKERS, epoch 0. */
 	EV_LINK,             /* id: the broker, BROKER_NONE for a bootstrap server; u.link */
 #define POLL(id, type, event, ...) event, /* id: the broker that answered */
@@ -228,6 +230,7 @@ struct event {
 		int64_t number;
 		char *text;
 		struct zk_reassign reassign;
+		struct zk_consumers *consumers;
 		struct kafka_config config;
 		struct zk_feature feature;
 		struct zk_migration migration;

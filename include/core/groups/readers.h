@@ -20,10 +20,10 @@ struct topic_reader {
 struct map *readers_by_topic(const struct traffic *tr, struct arena *ar);
 struct topic_readers {
 	size_t n;
-	const struct consumer_group *first; /* by name; NULL: none */
-	bool is_whole;                      /* else more groups may read the topic */
+	const char *first; /* the name of one; NULL: none */
+	bool is_whole;     /* else more groups may read the topic */
 };
-/* The same groups for one topic, as counted at the end of the last full round. */
+/* The same for one topic by the last full round, and the groups that commit to ZooKeeper. */
 struct topic_readers readers_of(const struct traffic *tr, const char *topic);
 void readers_publish(struct traffic *tr);
 /* The group has a partition of the topic that it hasn't left. */

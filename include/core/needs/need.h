@@ -52,6 +52,9 @@ enum {
 	NEED_PARTITIONS = 1 << 24, /* leaders and ISRs, before those of other topics */
 	NEED_OVERRIDES = 1 << 25,  /* the config in struct topic */
 
+	/* With NEED_LAG: each full round also reads the groups that commit to ZooKeeper. */
+	NEED_ZOOKEEPER_GROUPS = 1 << 27,
+
 	NEED_RECENT = 1 << 28 /* all partitions, often enough for EVIDENCE_RECENT */
 };
 

@@ -123,6 +123,7 @@ struct traffic {
 	enum know sees_groups, sees_topics; /* KNOW_ABSENT: the login may not describe all */
 	bool is_loading;                    /* a coordinator loads or moves, so retry */
 	bool has_all_readers;               /* the last full round has read every group */
+	struct zk_consumers *zk_consumers;  /* the session sets it; NULL: it has no ZooKeeper */
 	struct activities *activities;      /* core/rounds/activity.h */
 
 	/* Of the last round, and of the present one. NULL: it has none. */

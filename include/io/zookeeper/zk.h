@@ -41,6 +41,7 @@ struct zk_options {
 	unsigned window;             /* reads in flight at most, 0: default */
 	bool allow_readonly_server;  /* connect to a server that has lost its quorum, if no other is there */
 	bool once;                   /* batch: read all once, set no watches; the session ends with that, and nothing is told of its end */
+	bool keeps_session;          /* with `once`: it stays open, for zk_read_consumers */
 	bool only_brokers;           /* nothing but the cluster's id and who its brokers are: the rest is asked of them */
 	bool counts_config_changes;  /* also with `once` */
 	bool no_states;              /* neither states of partitions nor configs: whose the replicas are is enough */
@@ -55,6 +56,9 @@ void zk_free(struct zk **pp);
 
 /* The topics on view, most wanted first: read before the rest. Copies the names. Cheap; call it whenever the view moves. */
 void zk_want(struct zk *zk, const char *const *topics, size_t n);
+
+/* Reads the groups that commit to /consumers. One EV_CONSUMERS follows, also without a session. Wait for it before the next call. */
+void zk_read_consumers(struct zk *zk);
 
 /* Numbers for `info` and the overview. */
 struct zk_stats {

@@ -96,7 +96,7 @@ bool session_inquire(struct session *ss, const struct command *cm,
 		.ap = { .writes_pending = true, .groups_pending = true, .newest_pending = true } };
 	choose_topics(&in->topics, session_cluster(ss), cm);
 	need_rights(ss, cm);
-	need_topics(ss, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY | NEED_OFFSETS });
+	need_topics(ss, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY | NEED_ZOOKEEPER_GROUPS | NEED_OFFSETS });
 	kclient_recheck_map(ss->live.kafka);
 	return true;
 }

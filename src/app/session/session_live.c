@@ -32,6 +32,7 @@ static bool open_zookeeper(struct session *ss, const struct options *opt, struct
 		.session_timeout = opt->zk_session_timeout,
 		.allow_readonly_server = opt->zk_allow_readonly_server,
 		.once = reads_once(opt, ask),
+		.keeps_session = ask.reads_consumers,
 		.only_brokers = ask.only_brokers,
 		.counts_config_changes = ask.counts_config_changes,
 		.no_states = ask.no_states,
@@ -41,6 +42,7 @@ static bool open_zookeeper(struct session *ss, const struct options *opt, struct
 		.access = reach_zk_access(ss->live.reach),
 	};
 
+	consumers_init(ss);
 	ss->live.zk = zk_new(&zo, ss->live.queue, err);
 	return ss->live.zk != NULL;
 }
@@ -209,6 +211,14 @@ static bool take_next(struct session *ss)
 	if (li->taken->kind == EV_TRAFFIC && li->taken->u.traffic->peek_id != 0) {
 		peek_take(ss, li->taken);
 		li->taken = next;
+		return true;
+	}
+	if (li->taken->kind == EV_CONSUMERS) {
+		struct event *ev = li->taken;
+
+		li->taken = next;
+		if (rounds_take_consumers(ss, ev))
+			inquiry_take_round(ss);
 		return true;
 	}
 	if (!li->is_begun)

@@ -57,6 +57,8 @@ struct rounds {
 	struct traffic_round round;
 	bool is_open;
 	bool awaits_step;        /* of the kafka thread */
+	bool awaits_consumers;   /* of ZooKeeper */
+	mono_ms consumers_due;   /* for NEED_ACTIVITY */
 	mono_ms begun;           /* the last full round; before the first, the first need for one */
 	mono_ms topics_begun;    /* the same, also counting rounds without the groups */
 	mono_ms requested;       /* a round begins then; {0}: no */
@@ -175,10 +177,16 @@ void live_pass_needs(struct session *ss);
 
 /* session_traffic.c */
 dur_ms rounds_wait(const struct session *ss); /* until rounds_turn begins one; -1: never */
-/* Both return true if a round has ended. */
+/* These return true if a round has ended. */
+bool rounds_take_consumers(struct session *ss, struct event *ev); /* takes `ev` */
 bool rounds_turn(struct session *ss);
 bool rounds_take(struct session *ss, enum traffic_kind kind); /* after the model has taken the event */
 void rounds_fini(struct rounds *ro);
+
+/* session_consumers.c */
+void consumers_init(struct session *ss); /* if it has ZooKeeper */
+void consumers_begin_round(struct session *ss, bool has_groups);
+void consumers_take(struct session *ss, struct event *ev); /* takes `ev` */
 
 /* session_inquiry.c */
 void inquiry_take_round(struct session *ss); /* after its end */

@@ -153,7 +153,7 @@ static void end_round_if_answered(struct session *ss)
 {
 	struct rounds *ro = &ss->live.rounds;
 
-	ro->is_open = ro->awaits_step || ro->search.started.ms;
+	ro->is_open = ro->awaits_step || ro->search.started.ms || ro->awaits_consumers;
 	if (ro->is_open)
 		return;
 	end_reading(&ro->search);
@@ -290,6 +290,7 @@ bool rounds_turn(struct session *ss)
 	if (is_narrow)
 		apply_own(ss, TRAFFIC_NARROW, NULL);
 	activity_choose(cl, session_needs(ss));
+	consumers_begin_round(ss, has_groups);
 	next_step(ss);
 	return !ro->is_open;
 }
@@ -327,6 +328,13 @@ bool rounds_take(struct session *ss, enum traffic_kind kind)
 	default:
 		return false;
 	}
+}
+
+bool rounds_take_consumers(struct session *ss, struct event *ev)
+{
+	consumers_take(ss, ev);
+	end_round_if_answered(ss);
+	return !ss->live.rounds.is_open;
 }
 
 void session_limit_rounds(struct session *ss, const struct round_limits *limits)

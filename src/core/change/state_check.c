@@ -121,7 +121,7 @@ static void check_compacted(
 		return;
 	if (!sc->readers)
 		sc->readers = readers_by_topic(ck->cl->traffic, sc->ar);
-	if (map_find(sc->readers, tp->name))
+	if (map_find(sc->readers, tp->name) || readers_of(ck->cl->traffic, tp->name).n > 0)
 		return;
 	if (it->rescue)
 		add_name(&sc->compacted, it->topic, sc->ar);

@@ -15,6 +15,7 @@
 #include "core/cluster/disks.h"
 #include "core/cluster/metadata.h"
 #include "core/cluster/outcome.h"
+#include "core/zookeeper/zkconsumers.h"
 #include "core/zookeeper/zkpath.h"
 
 enum { EVENT_MAGIC = 0x6b6f6576 };
@@ -104,6 +105,9 @@ static void payload_fini(struct event *ev)
 	case EV_TOPIC_CONFIG:
 	case EV_BROKER_CONFIG:
 		kafka_config_fini(&ev->u.config);
+		break;
+	case EV_CONSUMERS:
+		zk_consumers_free(&ev->u.consumers);
 		break;
 	case EV_LINK:
 		mem_free(&ev->u.link);

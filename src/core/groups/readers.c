@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/newest.h"
+#include "core/zookeeper/zkconsumers.h"
 
 const char *traffic_why_incomplete(const struct traffic *tr)
 {
@@ -72,14 +73,30 @@ struct map *readers_by_topic(const struct traffic *tr, struct arena *ar)
 	return readers;
 }
 
+/* The old consumer can commit to both places (dual.commit.enabled). */
+static bool commits_to_kafka_too(const struct traffic *tr, const struct zk_reader *reader)
+{
+	const struct consumer_group *gr = traffic_group(tr, reader->group);
+
+	return gr && group_has_offsets_on(gr, reader->topic);
+}
+
 struct topic_readers readers_of(const struct traffic *tr, const char *topic)
 {
 	const struct topic_logs *logs = logs_find(tr, topic);
-	struct topic_readers readers = { .is_whole = tr->has_all_readers };
+	struct zk_readers others = zk_consumers_of(tr->zk_consumers, topic);
+	struct topic_readers readers = { 0 };
 
-	if (logs) {
+	readers.is_whole = tr->has_all_readers && !zk_consumers_failure(tr->zk_consumers);
+	if (logs && logs->first_reader) {
 		readers.n = logs->n_readers;
-		readers.first = logs->first_reader;
+		readers.first = logs->first_reader->name;
+	}
+	for (size_t i = 0; i < others.n; i++) {
+		if (commits_to_kafka_too(tr, &others.v[i]))
+			continue;
+		if (readers.n++ == 0)
+			readers.first = others.v[i].group;
 	}
 	return readers;
 }
@@ -141,6 +158,26 @@ static void appraise_group(
 	appraisal_add_group(ap, name.s);
 }
 
+static void appraise_zookeeper_groups(
+	struct appraisal *ap, const struct traffic *tr, const struct strset *topics)
+{
+	const struct zk_consumers *all = tr->zk_consumers;
+	struct map *named = map_new();
+
+	for (size_t i = 0; all && i < all->n; i++) {
+		const struct zk_reader *reader = &all->v[i];
+		SCOPED_STRBUF(name);
+
+		if (!strset_has(topics, reader->topic) || commits_to_kafka_too(tr, reader))
+			continue;
+		if (map_set(named, reader->group, named))
+			continue;
+		strbuf_printf(&name, "%s (in ZooKeeper)", reader->group);
+		appraisal_add_group(ap, name.s);
+	}
+	map_free(&named, NULL);
+}
+
 void appraise_readers(struct appraisal *ap, const struct cluster *cl, const struct strset *topics)
 {
 	const struct traffic *tr = cl->traffic;
@@ -153,12 +190,17 @@ void appraise_readers(struct appraisal *ap, const struct cluster *cl, const stru
 		why = why ? why : gr->failure;
 		appraise_group(ap, gr, topics);
 	}
+	appraise_zookeeper_groups(ap, tr, topics);
 	ap->groups_total = tr->n_groups;
 	ap->groups_pending = false;
 	ap->groups_known = ap->groups_seen + ap->n_groups > 0 || !why;
 	ap->lacks_groups = tr->gap && why == tr->gap;
 	if (!ap->groups_known && tr->sees_groups == KNOW_ABSENT)
 		why = "no permission: this user needs DESCRIBE on the groups";
+	if (!why && zk_consumers_failure(tr->zk_consumers)) {
+		why = zk_consumers_failure(tr->zk_consumers);
+		ap->lacks_groups = true;
+	}
 	ap->why_groups = mem_strdup_or_null(why);
 }
 

@@ -19,6 +19,7 @@
 #include "core/rounds/round.h"
 #include "core/traffic/answers.h"
 #include "core/transactions/transactions.h"
+#include "core/zookeeper/zkconsumers.h"
 #include "rounds_parts.h"
 
 enum { CLOCK_STEP_MS = 5000, MISSED_MAX = 3 };
@@ -53,6 +54,7 @@ void traffic_free(struct traffic **pp)
 	map_free(&(*pp)->logs, logs_free);
 	map_free(&(*pp)->described, described_free);
 	activities_free(&(*pp)->activities);
+	zk_consumers_free(&(*pp)->zk_consumers);
 	mem_free(&(*pp)->groups);
 	mem_free(&(*pp)->gap);
 	mem_free(&(*pp)->past_failure);

@@ -157,6 +157,7 @@ static void handle_close(struct zk *zk, struct zk_handle *h)
 	zk->h = NULL;
 	pthread_mutex_unlock(&zk->lock);
 	zk_write_settle(zk);
+	zk_consumers_settle(h);
 	zk_near_free(&h->near);
 	zk_watch_free(&h->watch);
 	mem_free(&h->reads);
@@ -267,7 +268,7 @@ static bool is_attempt_over(struct zk *zk, const struct zk_handle *h, int64_t un
 /* Nothing more is to be read, and what was asked for the latency has been answered. Under the lock. */
 static bool is_over(const struct zk *zk, const struct zk_handle *h)
 {
-	return zk->is_all_read && !zk->opt.may_write && atomic_load(&h->out) == 0;
+	return zk->is_all_read && !zk->opt.may_write && !zk->opt.keeps_session && atomic_load(&h->out) == 0;
 }
 
 static enum session_end owner_run(struct zk *zk, struct zk_handle *h, unsigned attempt)
@@ -291,6 +292,12 @@ static enum session_end owner_run(struct zk *zk, struct zk_handle *h, unsigned a
 		if (h->is_up && zk_write_next(zk) != NULL) {
 			pthread_mutex_unlock(&zk->lock);
 			zk_write_begin(h);
+			pthread_mutex_lock(&zk->lock);
+			continue;
+		}
+		if (h->is_up && zk->wants_consumers) {
+			pthread_mutex_unlock(&zk->lock);
+			zk_consumers_begin(h);
 			pthread_mutex_lock(&zk->lock);
 			continue;
 		}

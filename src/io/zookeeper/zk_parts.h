@@ -2,7 +2,7 @@
 /*
  * What io/zookeeper/zk.c (owner and UI side), io/zookeeper/zk_session.c and io/zookeeper/zk_reads.c (completion side), io/zookeeper/zk_lanes.c (more
  * sessions to read by), io/zookeeper/zk_near.c (where Kafka is when it isn't here), io/zookeeper/zk_rounds.c (between sessions), io/zookeeper/zk_log.c (the library's log), io/zookeeper/zk_relayed.c (the relay's reports), io/zookeeper/zk_tell.c (the state of the connection) and io/zookeeper/zk_write.c
- * (what is changed) share. For these ten only. The story is at the head of zk.c.
+ * (what is changed) share. For these and io/zookeeper/zk_consumers.c only. The story is at the head of zk.c.
  */
 #ifndef IO_ZOOKEEPER_ZK_PARTS_H
 #define IO_ZOOKEEPER_ZK_PARTS_H
@@ -18,6 +18,7 @@
 #include "zk_watch.h"
 
 struct zk_change;
+struct zk_consumer_scan;
 struct zk_near;
 struct zk_read;
 struct zk_refused;
@@ -69,6 +70,7 @@ struct zk_handle {
 	struct zk_refused *refused;
 	size_t n_refused, cap_refused;
 	unsigned want_seen;
+	struct zk_consumer_scan *scan; /* of /consumers; NULL: none is in progress */
 
 	/* under the turn: the chroot */
 	enum root_state root;
@@ -102,6 +104,7 @@ struct zk {
 	struct zk_handle *h;    /* the one in use */
 	bool is_lost;           /* h is to be replaced */
 	bool is_all_read;       /* of a batch command: no session is needed any more, unless opt.may_write: then it has one session */
+	bool wants_consumers;   /* the owner is to begin a scan */
 	struct zk_change *changes; /* without an outcome, oldest first */
 	struct conn_info conn;
 	uint32_t epoch;
@@ -230,6 +233,13 @@ void zk_lanes_open(struct zk_handle *h);
 struct zk_lane *zk_lanes_pick(struct zk_handle *h);
 /* Joins their threads. Thread: owner, when the handle is closing and before its own are joined. */
 void zk_lanes_close(struct zk_handle *h);
+
+/* ---- zk_consumers.c, thread: owner ---- */
+
+/* With the session up. */
+void zk_consumers_begin(struct zk_handle *h);
+/* Reports a scan that is requested or unfinished as failed. When the handle's threads are joined and zk->h is NULL. */
+void zk_consumers_settle(struct zk_handle *h);
 
 /* ---- zk_write.c ---- */
 

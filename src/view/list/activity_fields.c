@@ -44,7 +44,7 @@ const char *readers_note(
 
 	if (readers.n == 0)
 		return NULL;
-	const char *named = arena_printf(ar, "read by %s", readers.first->name);
+	const char *named = arena_printf(ar, "read by %s", readers.first);
 
 	if (readers.n == 1 && utf8_columns(named) <= columns)
 		return named;
