@@ -37,6 +37,8 @@ moves 2
 is 'the forecast adds the copies of both log dirs' "$(peaks reassign --reassignment-json-file plan.json)" '0 [600,600]'
 is 'a move inside the volume frees no space' \
     "$(answer_of '[.items[].target_replicas[]] | unique' plan --free 2:/d=100GB)" '0 [1]'
+errors plan --free 2:/d=100GB --exclude-brokers 1 >/dev/null
+ok '... and a refusal says so' warns 'A move inside the volume would free nothing'
 is '... but it empties a log dir' "$(answer_of '[.items[].target_replicas[]] | unique' plan --free 2:/d=all)" '0 [2]'
 is 'a smaller size of the operator is that of each log dir' \
     "$(peaks reassign --reassignment-json-file plan.json --log-dir-size 2=400GB)" '0 [300,300]'

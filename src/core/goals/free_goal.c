@@ -20,6 +20,7 @@ struct freeing {
 	struct movable_log *v; /* heaviest first */
 	size_t n;
 	int64_t movable, freed;
+	bool shares_volume;          /* so another log dir of the broker is closed */
 	bool may_evict, has_evicted; /* replicas on other brokers that are cordoned */
 };
 
@@ -200,8 +201,9 @@ static void free_bytes(struct freeing *fr)
 		plan_report_broker(fr->gc->plan, goal->brokers.v[0], SEVERITY_ERROR, "cannot-free",
 			"Can't free %s: kafops found a place for only %s. The other log dirs and "
 			"brokers would be more than %d %% full, have these partitions already, or "
-			"may not receive replicas.%s Give a smaller size, or add capacity.",
+			"may not receive replicas.%s%s Give a smaller size, or add capacity.",
 			wanted, UNITS_BYTES(fr->freed), plan_fill_percent(fr->gc->fa),
+			fr->shares_volume ? " A move inside the volume would free nothing." : "",
 			fr->has_evicted ? " Replicas on cordoned brokers must move too." : "");
 }
 
@@ -216,6 +218,7 @@ static void close_dirs(struct freeing *fr, const struct broker *br, const struct
 		struct disk *disk = &fr->pm->nodes[fr->node].disks[i];
 		bool is_useless = !empties_dir && plan_dirs_share_space(gc->fa, br->id, freed, dir);
 
+		fr->shares_volume |= dir != freed && is_useless;
 		if (dir == freed || is_useless)
 			*disk = (struct disk){
 				.room = -1, .neighbour = disk->neighbour, .has_limit = true
