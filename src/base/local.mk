@@ -20,6 +20,7 @@ libbase_a_SOURCES = \
 	include/base/str.h \
 	include/base/strset.h \
 	include/base/thread.h \
+	include/base/tsv.h \
 	include/base/typed.h \
 	include/base/units.h \
 	include/base/utf8.h \
@@ -38,6 +39,7 @@ libbase_a_SOURCES = \
 	src/base/str.c \
 	src/base/strset.c \
 	src/base/thread.c \
+	src/base/tsv.c \
 	src/base/typed.c \
 	src/base/units.c \
 	src/base/utf8.c \

@@ -13,6 +13,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/tsv.h"
 #include "base/utf8.h"
 #include "view/list/field.h"
 #include "view/list/table.h"
@@ -256,7 +257,7 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 {
 	SCOPED_STRBUF(text);
 
-	if (json_is_null(v) || json_is_boolean(v) || json_is_integer(v)) {
+	if (json_is_null(v) || json_is_boolean(v) || json_is_number(v)) {
 		put_scalar(out, v);
 		return;
 	}
@@ -267,7 +268,7 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 		json_write(&text, v);
 	else if (v)
 		put_value(&text, v);
-	table_put_tsv(out, text.s);
+	tsv_put_cell(out, text.s);
 }
 
 static void put_tsv_row(struct strbuf *out, const struct print_row *row)
@@ -287,6 +288,8 @@ static void put_tsv_row(struct strbuf *out, const struct print_row *row)
 			put_tsv_value(out, value->json);
 		else if (value->type == VALUE_IDS && value->n == 0)
 			strbuf_put(out, "none");
+		else if (value->type == VALUE_TEXT && tsv_is_formula(value->text))
+			tsv_put_cell(out, value->text);
 		else
 			put_plain(out, value);
 	}

@@ -3,6 +3,7 @@
 
 #include "app/session/operate.h"
 #include "app/session/session.h"
+#include "base/tsv.h"
 #include "core/run/run_list.h"
 #include "view/changes/confirm_table.h"
 #include "view/changes/vm_confirm.h"
@@ -45,7 +46,7 @@ static void scr_confirm_write(const struct view *view, struct strbuf *out)
 	const struct table *items = view_table(view);
 	SCOPED_STRBUF(title);
 
-	table_put_tsv(&title, items->title);
+	tsv_put_text(&title, items->title);
 	strbuf_printf(out, "%s\n", title.s);
 	if (items->n_rows > 0)
 		table_print(items, WIDTH, 0, items->n_rows, false, out);

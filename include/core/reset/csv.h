@@ -29,6 +29,7 @@ struct reset_rows {
  * it may have quotes, and semicolons or tabs. A heading may name more columns, in any order.
  * Blanks may also separate the columns, if each row fits the heading.
  * A file with two columns of numbers that could be the offsets is an error.
+ * Names may have the escapes of base/tsv.h.
  * `text` is UTF-8 with \n (base/typed.h).
  */
 bool reset_read_csv(const char *text, const char *group, struct arena *ar, struct reset_rows *out,

@@ -104,17 +104,12 @@ size_t table_gap(const struct table *tb, const uint16_t *widths, size_t col);
 /* The width from which all columns are shown. */
 size_t table_wanted_columns(const struct table *tb);
 
-/* Appends `s` as one field of a tab separated file: \t, \n, \\, and \xNN for every other byte of what is no printable
- * character (control bytes, invalid UTF-8, direction controls). */
-void table_put_tsv(struct strbuf *out, const char *s);
-
 /* The header line and rows first..first+count as plain text, `width` columns, printable, trailing blanks dropped. */
 void table_print(const struct table *tb, size_t width, size_t first, size_t count, bool ascii, struct strbuf *out);
 
-/* All columns and rows, tab separated, control bytes escaped; first line the column names.
- * A cell that a spreadsheet would run gets a ' in front. */
+/* All columns and rows, as base/tsv.h writes them; first line the column names. */
 void table_tsv(const struct table *tb, struct strbuf *out);
-/* The same with commas and quotes. */
+/* The same with commas and quotes. A cell that a spreadsheet would run gets a ' in front. */
 void table_csv(const struct table *tb, struct strbuf *out);
 
 /* Shortens the name, or the names in a text, for `width` columns. A text may stay too long. */

@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "base/str.h"
+#include "base/tsv.h"
 #include "base/typed.h"
 #include "base/units.h"
 #include "core/cluster/types/ids.h"
@@ -96,8 +97,25 @@ struct csv_reader {
 	struct columns heading;    /* `n` 0: none yet */
 	bool is_rival[CELLS_MAX];  /* by its title, the column could have the offsets too */
 	size_t plain, of_other;    /* lines without a group, and of another group; 0: none */
+	bool escapes_backslashes;  /* the file is kafops's TSV, and has a name with a backslash */
 	struct err before_heading; /* of the first line that can only be a title */
 };
+
+static const char *unescaped(const char *cell, struct arena *ar)
+{
+	SCOPED_STRBUF(text);
+
+	tsv_read_cell(&text, cell, strlen(cell));
+	return strbuf_to_arena(&text, ar);
+}
+
+/* kafops's TSV escapes names, and a spreadsheet keeps the escapes. Other files have raw names. */
+static bool is_own_group(const struct csv_reader *rd, const char *cell)
+{
+	if (str_same(unescaped(cell, rd->line_ar), rd->group))
+		return true;
+	return !rd->escapes_backslashes && str_same(cell, rd->group);
+}
 
 /* `name` is in lower case, without the signs between words. */
 static bool is_named(const char *cell, const char *name)
@@ -424,7 +442,7 @@ static bool check_rivals(const struct csv_reader *rd, const struct cells *row, s
 
 	if (co->n == 0)
 		return true;
-	if (co->group != NO_COLUMN && !str_same(cell_at(row, co->group), rd->group))
+	if (co->group != NO_COLUMN && !is_own_group(rd, cell_at(row, co->group)))
 		return true;
 	for (int i = 0; i < co->n; i++) {
 		const char *cell = cell_at(row, i);
@@ -464,14 +482,14 @@ static bool read_row(struct csv_reader *rd, const struct cells *cells, struct er
 	}
 	if (!read_numbers(cell_at(cells, co.partition), offset, &row, err))
 		return false;
-	if (co.group != NO_COLUMN && !str_same(cell_at(cells, co.group), rd->group)) {
+	if (co.group != NO_COLUMN && !is_own_group(rd, cell_at(cells, co.group))) {
 		if (rd->rows->n_of_others++ == 0)
 			rd->of_other = rd->line;
 		return true;
 	}
 	if (co.group == NO_COLUMN && rd->plain == 0)
 		rd->plain = rd->line;
-	row.topic = arena_strdup(rd->ar, topic);
+	row.topic = unescaped(topic, rd->ar);
 	rd->rows->v[rd->rows->n++] = row;
 	return true;
 }
@@ -556,6 +574,7 @@ bool reset_read_csv(const char *text, const char *group, struct arena *ar, struc
 			UNITS_COUNT(RESET_LINES_MAX));
 	*out = (struct reset_rows){ .v = arena_alloc(ar, n_lines * sizeof(*out->v)) };
 	rd.line_ar = arena_new(0);
+	rd.escapes_backslashes = strchr(text, '\t') && strstr(text, "\\\\");
 	for (rd.line = 1; is_ok && *text; rd.line++) {
 		is_ok = take_line(&rd, text, err);
 		if (out->n > 0 && rd.before_heading.code != ERR_NONE)

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
+#include "base/tsv.h"
 #include "base/typed.h"
 
 static const char cluster_words[] = "# cluster ";
@@ -74,7 +75,10 @@ static bool take_line(struct chosen_names *nm, const char *line, size_t n, size_
 	if (memchr(line, '\0', n) != NULL)
 		return err_set(err, ERR_FORMAT, "line %zu has a zero byte. A list of topics is a text file with one name per line", number);
 	column = (size_t)(line - begin) + 1;
-	if (!str_copyn(name, sizeof(name), line, n) || !topic_name_is_legal(name))
+	SCOPED_STRBUF(cell);
+
+	tsv_read_cell(&cell, line, n); /* the list may be a column of kafops's TSV */
+	if (!str_copy(name, sizeof(name), cell.s) || !topic_name_is_legal(name))
 		return err_set(err, ERR_FORMAT, "line %zu, column %zu: \"%s\" can't be a topic's name. Write one name per line", number, column,
 			       STR_QUOTEN(line, n, 40));
 	map_set(nm->seen, name, nm);

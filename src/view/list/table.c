@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/tsv.h"
 #include "base/units.h"
 #include "base/utf8.h"
 #include "list.h"
@@ -287,59 +288,24 @@ void table_print(const struct table *tb, size_t width, size_t first, size_t coun
 
 /* ---- tab separated ------------------------------------------------------- */
 
-void table_put_tsv(struct strbuf *out, const char *s)
-{
-	size_t n = strlen(s), len;
-
-	for (size_t at = 0; at < n; at += len) {
-		int32_t cp;
-
-		len = utf8_decode(s + at, n - at, &cp);
-		if (cp == '\t')
-			strbuf_put(out, "\\t");
-		else if (cp == '\n')
-			strbuf_put(out, "\\n");
-		else if (cp == '\\')
-			strbuf_put(out, "\\\\");
-		else if (cp >= 0 && utf8_cp_columns(cp) >= 0)
-			strbuf_putn(out, s + at, len);
-		else
-			for (size_t i = 0; i < len; i++)
-				strbuf_printf(out, "\\x%02X", (unsigned)(unsigned char)s[at + i]);
-	}
-}
-
-/* Spreadsheets run a cell that starts like a formula, also after blanks or in quotes. */
-static bool table_is_formula(const char *s)
-{
-	s += strspn(s, " ");
-	return *s && strchr("=+-@\"", *s) && (*s == '"' || *s == '=' || s[1 + strspn(s + 1, "0123456789.")]);
-}
-
 /* RFC 4180. Some spreadsheets split at semicolons despite the quotes, so a formula can start there too. */
 static void put_csv(struct strbuf *out, const char *text)
 {
 	const char *quote = strpbrk(text, ",;\" ") ? "\"" : "";
 	SCOPED_STRBUF(escaped);
 
-	table_put_tsv(&escaped, text);
+	tsv_put_text(&escaped, text);
 	strbuf_put(out, quote);
 	for (const char *at = escaped.s; *at; at++) {
 		bool starts_cell = at == escaped.s || at[-1] == ';';
 
-		if (starts_cell && table_is_formula(at))
+		if (starts_cell && tsv_is_formula(at))
 			strbuf_putc(out, '\'');
 		if (*at == '"')
 			strbuf_putc(out, '"');
 		strbuf_putc(out, *at);
 	}
 	strbuf_put(out, quote);
-}
-
-static void put_tsv(struct strbuf *out, const char *text)
-{
-	strbuf_put(out, table_is_formula(text) ? "'" : "");
-	table_put_tsv(out, text);
 }
 
 static void put_separated(const struct table *tb, const char *separator, void (*put_cell)(struct strbuf *, const char *), struct strbuf *out)
@@ -370,7 +336,7 @@ static void put_separated(const struct table *tb, const char *separator, void (*
 
 void table_tsv(const struct table *tb, struct strbuf *out)
 {
-	put_separated(tb, "\t", put_tsv, out);
+	put_separated(tb, "\t", tsv_put_cell, out);
 }
 
 void table_csv(const struct table *tb, struct strbuf *out)

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/tsv.h"
 #include "base/utf8.h"
 #include "tests/lib/unit.h"
 #include "view/list/field.h"
@@ -197,7 +198,7 @@ static void tab_separated_text_has_no_control_byte(void **state)
 		"bad\\xFF\\xFE utf8\t4\td\n"));
 	assert_non_null(strstr(out.s, "\n\\xE2\\x80\\xAErtl\t8\th\n\t\ti\n"));
 	strbuf_clear(&out);
-	table_put_tsv(&out, "a\\b\n\x7f\xc2\x85");
+	tsv_put_text(&out, "a\\b\n\x7f\xc2\x85");
 	assert_string_equal(out.s, "a\\\\b\\n\\x7F\\xC2\\x85");
 	strbuf_fini(&out);
 }
@@ -261,7 +262,7 @@ static void a_spreadsheet_runs_no_cell_of_an_export(void **state)
 	tb.n_rows = sizeof(formulas) / sizeof(*formulas);
 	strbuf_init(&out);
 	table_tsv(&tb, &out);
-	assert_string_equal(out.s, "name\n'=1+1\n'+a\n'-a\n'@a\n' =a\n'\"=a\"\n-\n-12\na=b\na,b;=c\n");
+	assert_string_equal(out.s, "name\n\\x3D1+1\n\\x2Ba\n\\x2Da\n\\x40a\n\\x20=a\n\\x22=a\"\n-\n-12\na=b\na,b;=c\n");
 	strbuf_clear(&out);
 	table_csv(&tb, &out);
 	assert_string_equal(out.s, "name\n'=1+1\n'+a\n'-a\n'@a\n\"' =a\"\n\"'\"\"=a\"\"\"\n-\n-12\na=b\n\"a,b;'=c\"\n");
