@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -130,10 +131,28 @@ void batch_match_topics(struct batch_job *job)
 		batch_wants_name(job, job->cl->topics[i]);
 }
 
+static bool is_topic(const char *name, const void *cl)
+{
+	return cluster_topic_find(cl, name) != NULL;
+}
+
+/* Kafka's tools for these jobs take a name, in which a dot is only a dot. `delete` keeps the patterns of kafka-topics. */
+static bool takes_exact_names(const char *command)
+{
+	static const char *const commands[] = { "add-partitions", "configs", "elect", "rescue", "reset-offsets" };
+
+	for (size_t i = 0; i < array_length(commands); i++)
+		if (str_same(command, commands[i]))
+			return true;
+	return false;
+}
+
 bool batch_job_decide(struct batch_job *job)
 {
 	bool had_match = job->has_match;
 
+	if (job->pattern && takes_exact_names(job->opt->command))
+		pattern_pin_names(job->pattern, is_topic, job->cl);
 	batch_match_topics(job);
 	job->has_match = had_match; /* the command says which names count */
 	return !job->has_given_up;

@@ -23,6 +23,10 @@ void pattern_free(struct pattern **pp);
 /* The pattern after preparation, e.g. "a|b". */
 const char *pattern_prepared(const struct pattern *pn);
 
+/* An item of a list such as "a.b,c.*" for which `is_name` holds then matches only itself. */
+void pattern_pin_names(
+	struct pattern *pn, bool (*is_name)(const char *item, const void *ctx), const void *ctx);
+
 enum pattern_match { PATTERN_NO, PATTERN_YES, PATTERN_GAVE_UP };
 /* PATTERN_GAVE_UP: a match limit was reached ("err" says so). */
 enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err *err);

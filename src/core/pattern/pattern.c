@@ -316,6 +316,66 @@ bool pattern_find_unmatched(
 	return false;
 }
 
+/* The length of the list's first item. A bar in a group, a class or a quotation ends no item. */
+static size_t item_length(const char *list)
+{
+	const char *at = list;
+
+	for (int depth = 0, classes = 0; *at && (*at != '|' || depth + classes > 0); at++) {
+		if (str_starts(at, "\\Q")) {
+			const char *end = strstr(at, "\\E");
+
+			if (!end)
+				return strlen(list);
+			at = end + 1;
+		} else if (*at == '\\' && at[1]) {
+			at++;
+		} else if (*at == '[') {
+			classes++;
+		} else if (classes > 0) {
+			classes -= *at == ']';
+		} else {
+			depth += (*at == '(') - (*at == ')');
+		}
+	}
+	return (size_t)(at - list);
+}
+
+void pattern_pin_names(
+	struct pattern *pn, bool (*is_name)(const char *item, const void *ctx), const void *ctx)
+{
+	SCOPED_STRBUF(pinned);
+	SCOPED_STRBUF(text);
+	struct err why = { 0 };
+
+	if (!pn->code) /* a long list has only exact names */
+		return;
+	for (const char *at = pn->prepared; *at;) {
+		size_t n = item_length(at);
+		char *item = mem_strndup(at, n);
+		bool is_exact = is_name(item, ctx);
+
+		for (const char *ch = item; *ch; ch++) {
+			if (is_exact && *ch == '.')
+				strbuf_putc(&pinned, '\\');
+			strbuf_putc(&pinned, *ch);
+		}
+		mem_free(&item);
+		at += n;
+		if (*at == '|')
+			strbuf_putc(&pinned, *at++);
+	}
+	if (str_same(pinned.s, pn->prepared))
+		return;
+	mem_free(&pn->prepared);
+	pn->prepared = mem_strdup(pinned.s);
+	pcre2_code_free(pn->code);
+	pn->code = NULL;
+	/* If the longer text doesn't compile, the pattern matches nothing. */
+	if (rewrite(pn, &text, &why) && compile(pn, &text, &why) && pn->jit_stack)
+		pcre2_jit_compile(pn->code, PCRE2_JIT_COMPLETE);
+}
+
 void pattern_add_topic(struct strbuf *text, const char *topic)
 {
 	strbuf_put(text, text->len > 0 ? "|" : "");
