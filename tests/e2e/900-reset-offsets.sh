@@ -70,12 +70,15 @@ try_skips()
     done
     raw commit txn txn 0
     poll prints $'2\n4' gets txn txn
-    batch reset-offsets --group txn --all-topics --skip-record >/dev/null
+    is 'a skip that depends on the isolation level is refused' \
+        "$(move txn --skip-record); $(gets txn txn read_uncommitted | xargs)" '3 refused; 0 2 4'
+    is '... and names the option' "$(warned '--isolation-level read_uncommitted')" 1
+    batch reset-offsets --group txn --all-topics --skip-record --isolation-level read_committed >/dev/null
     ok 'the preview of a skip says that a second run skips again' grep -q 'Each run of' "$scratch/batch.log"
-    is 'a skip passes exactly one committed record' "$(move txn --skip-record); $(gets txn txn | xargs)" '0 reset; 4'
-    is '... and names the other isolation level' "$(warned read_uncommitted)" 1
+    is 'a skip passes exactly one committed record' \
+        "$(move txn --skip-record --isolation-level read_committed); $(gets txn txn | xargs)" '0 reset; 4'
     undo_last >/dev/null
-    is '... with which it skips the aborted record' \
+    is '... or the aborted record' \
         "$(move txn --skip-record --isolation-level read_uncommitted); $(gets txn txn read_uncommitted | xargs)" '0 reset; 2 4'
     is 'a skip at a marker passes the record after it' "$(move txn --skip-record); $(gets txn txn | xargs)" '0 reset; 4'
 }

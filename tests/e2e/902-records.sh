@@ -67,7 +67,8 @@ printf '%s\n' 'poison {"card": 4111}' second third | write orders
 start_billing() { sandbox consume billing orders picky isolation.level=read_committed log="$scratch/processed"; }
 start_billing
 poll group_is billing '.lag == 7'
-is "a group's next record is the first real one" "$(record .offset orders --group billing)" 5
+is "a group's next record is the first real one" \
+    "$(record .offset orders --group billing --isolation-level read_committed)" 5
 ok 'without a commit, both outcomes are named' says 'latest.*skips up to 4 records.*earliest' odd --group billing
 
 # The console learns the commit interval from the commits before its start. Without them, it waits 3 minutes.

@@ -8,6 +8,7 @@ from collections import Counter
 from concurrent import futures
 from typing import Callable, NamedTuple
 
+import isolation
 import moves
 import resets
 import states
@@ -143,6 +144,14 @@ def run_stops(version, seed, numbers):
     return report(version, seed, histories)
 
 
+def run_isolation(version, seed):
+    """Each change gets a reader of each level."""
+    changes = [Change(make) for make in isolation.CHANGES] * len(isolation.LEVELS)
+    histories = [isolation.FixedHistory(seed, number, change) for number, change in enumerate(changes)]
+    phase("isolation levels", histories, lambda one: one.change.make(one))
+    return report(f"{version}-isolation", seed, histories)
+
+
 def main(version, seed, sample_seconds, *numbers):
     if version.endswith("-moves"):
         return run_moves(version, seed, numbers)
@@ -151,7 +160,7 @@ def main(version, seed, sample_seconds, *numbers):
     histories = [History(seed, number, CHANGES[number % len(CHANGES)]) for number in map(int, numbers)]
     run(histories, int(sample_seconds))
     phase("end", histories, lambda history: history.reader.stop())
-    return report(version, seed, histories)
+    return all([report(version, seed, histories), run_isolation(version, seed)])
 
 
 sys.exit(not main(*sys.argv[1:]))

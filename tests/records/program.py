@@ -57,8 +57,8 @@ def kafops(history, *words):
     answer = Answer(history.story, *words)
     takes_level = words[0] in ("wait", "peek", "reset-offsets") and "--execute" not in words
     is_advised = " ".join(UNCOMMITTED) in answer.text and UNCOMMITTED[0] not in words
-    if history.reader.gets_aborted and takes_level and is_advised:
-        return Answer(history.story, *words, *UNCOMMITTED)
+    if takes_level and is_advised:
+        return Answer(history.story, *words, "--isolation-level", history.reader.isolation)
     return answer
 
 

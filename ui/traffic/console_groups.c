@@ -16,8 +16,7 @@ struct reset_ui {
 	struct reset reset;
 	struct row_places rows; /* none: all partitions that the group reads */
 	const char *topic;      /* of a list of readers, which narrows those; else NULL */
-	bool is_isolation_chosen;
-	int64_t shown; /* the offset that the operator has seen, for ACTION_SKIP_RECORD */
+	int64_t shown;          /* the offset that the operator has seen, for ACTION_SKIP_RECORD */
 };
 
 void console_reset_end(struct console *co)
@@ -139,20 +138,17 @@ static bool take_isolation(struct console *co, const char *text, struct err *err
 {
 	if (!console_parse_isolation(text, &co->reset->reset.isolation, err))
 		return false;
-	co->reset->is_isolation_chosen = true;
+	co->reset->reset.is_isolation_chosen = true;
 	begin(co);
 	return true;
 }
 
 static bool needs_isolation(const struct reset_ui *ui, const struct consumer_group *gr)
 {
-	if (ui->is_isolation_chosen || ui->reset.target.kind != RESET_SKIP_RECORD)
-		return false;
 	for (size_t i = 0; i < gr->n_parts; i++) {
-		struct next_read next = group_next_read(&gr->parts[i], READ_COMMITTED);
+		const struct group_partition *pa = &gr->parts[i];
 
-		if ((next.passes_aborted || next.kind == NEXT_HELD) &&
-			is_in_scope(ui, &gr->parts[i]))
+		if (reset_needs_isolation(&ui->reset, pa) && is_in_scope(ui, pa))
 			return true;
 	}
 	return false;
@@ -272,11 +268,11 @@ void console_reset(struct console *co, bool is_undo)
 
 void console_skip(struct console *co, const struct peek *pk)
 {
-	struct reset_ui ui = { arena_new(0), ACTION_SKIP_RECORD, .is_isolation_chosen = true,
+	struct reset_ui ui = { arena_new(0), ACTION_SKIP_RECORD,
 		.shown = peek_next(pk, pk->isolation).offset };
 
 	ui.reset = (struct reset){ arena_strdup(ui.ar, pk->group), { .kind = RESET_SKIP_RECORD },
-		.isolation = pk->isolation };
+		.isolation = pk->isolation, .is_isolation_chosen = pk->is_isolation_chosen };
 	ui.rows.v = arena_alloc(ui.ar, sizeof(*ui.rows.v));
 	ui.rows.v[ui.rows.n++] = (struct row_place){ .topic = arena_strdup(ui.ar, pk->topic),
 		.partition = pk->partition };

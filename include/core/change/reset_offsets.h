@@ -6,10 +6,13 @@
 #include "core/change/command.h"
 #include "core/reset/target.h"
 
+struct group_partition;
+
 struct reset {
 	const char *group;
 	struct reset_target target;
 	enum isolation isolation; /* of RESET_SKIP_RECORD, whose round needs RECORDS_OF_FOCUS */
+	bool is_isolation_chosen; /* by the operator */
 	bool allows_new_group;
 	bool is_export; /* nothing will be sent, so the group may have members */
 	bool is_unread; /* the group hasn't read the records between the target and its commit */
@@ -22,6 +25,10 @@ struct finding reset_obstacle(const struct cluster *cl, const char *group, struc
 /* The same for a reset that may create the group, or is only exported. */
 struct finding reset_obstacle_of(
 	const struct cluster *cl, const struct reset *reset, struct arena *ar);
+/* The kind of the error, and the reason of the items, if reset_needs_isolation holds. */
+#define RESET_ISOLATION_UNKNOWN "isolation-unknown"
+/* The target in this partition depends on an isolation level that the operator hasn't chosen. */
+bool reset_needs_isolation(const struct reset *reset, const struct group_partition *pa);
 /* False: the target is outside the log, and the item leads to the log's start or end instead. */
 bool command_add_reset(struct command *cm, const struct cluster *cl, const struct reset *reset,
 	const char *topic, int32_t partition);

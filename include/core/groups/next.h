@@ -8,6 +8,11 @@
 
 #include "core/groups/groups.h"
 
+/* For a command whose result depends on the consumers' isolation.level. */
+#define ISOLATION_ADVICE \
+	"Add --isolation-level read_uncommitted (Java's default), or --isolation-level " \
+	"read_committed (librdkafka's default)."
+
 enum commit_place { COMMIT_INSIDE, COMMIT_BELOW_START, COMMIT_BEYOND_END, COMMIT_MISSING };
 
 enum next_kind {

@@ -116,6 +116,7 @@ static struct reset reset_of(const struct options *opt)
 	struct reset reset = { .group = opt->group,
 		.target = opt->reset,
 		.isolation = opt->isolation,
+		.is_isolation_chosen = opt->value[OPT_ISOLATION] != NULL,
 		.allows_new_group = opt->new_group,
 		.is_export = opt->exports && !opt->execute };
 
@@ -322,11 +323,14 @@ static void explain_time(struct batch_job *job)
 		batch_warn(job, "The time is in the future, so the target is the end.");
 }
 
-/* batch_change reports no infos, and no warnings if nothing changes. */
+/* batch_change reports no infos, and no other findings if nothing changes. */
 static void explain_findings(struct batch_change *bc)
 {
 	const struct findings *fs = &bc->op->change->findings;
+	const struct finding *undecided = findings_find(fs, RESET_ISOLATION_UNKNOWN, NULL);
 
+	if (undecided && bc->cm->n_items == 0 && fs->n_errors == 1)
+		batch_warn(bc->job, "error: %s", undecided->text);
 	for (size_t i = 0; i < fs->n; i++)
 		if (fs->v[i].severity == SEVERITY_INFO && !fs->v[i].topic)
 			batch_note(bc->job, "%s", fs->v[i].text);

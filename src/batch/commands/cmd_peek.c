@@ -139,6 +139,19 @@ static void explain(struct batch_job *job, const struct peek *pk)
 		batch_note(job, "If the topic is tiered, check remote storage.");
 }
 
+/* Without a group, there is no consumer whose isolation level kafops would have to guess. */
+static bool refuses_to_guess(struct batch_job *job, const struct peek *pk)
+{
+	const char *difference = peek_isolation_text(pk, job->ar);
+
+	if (!difference || !pk->group || pk->is_isolation_chosen)
+		return false;
+	batch_warn(job, "%s kafops can't see the group's isolation.level. " ISOLATION_ADVICE,
+		difference);
+	job->is_refused = true;
+	return true;
+}
+
 static void save(struct batch_job *job, const struct peek *pk, const char *path)
 {
 	struct err err = { 0 };
@@ -159,6 +172,7 @@ static void run(struct batch_job *job)
 		.partition = typed_number(opt->partitions, SIZE_MAX),
 		.offset = opt->start_offset,
 		.isolation = opt->isolation,
+		.is_isolation_chosen = opt->value[OPT_ISOLATION] != NULL,
 		.wants_contents = true };
 
 	job->has_match = true;
@@ -179,6 +193,8 @@ static void run(struct batch_job *job)
 		continue;
 	if (pk->is_fetching)
 		pk->failure = "the brokers didn't answer in time. Allow more time with --timeout";
+	else if (refuses_to_guess(job, pk))
+		return;
 	explain(job, pk);
 	if (opt->output_file)
 		save(job, pk, opt->output_file);

@@ -22,6 +22,7 @@ enum {
 	CHECK_EVERY_MS = 250,
 	GROUPS_EVERY_MS = 2000,
 	FIRST_ROUND_MS = 1000,
+	NEXT_COMMIT_MS = 10000, /* twice the default of auto.commit.interval.ms */
 	WANTED_MAX = 200
 };
 
@@ -37,12 +38,16 @@ struct waiting {
 	const char *pending, *failed;
 	const char *wanted[WANTED_MAX]; /* the topics to poll often */
 	size_t n_wanted;
-	struct map *ends;     /* of partitions, as first seen: an int64_t by "topic:partition" */
-	bool has_no_subject;  /* no group matches, or --run names no run */
-	char *run_id;         /* of --run, whose name a later run can get too */
-	const char *skipped;  /* names the groups of Connect workers */
-	mono_ms confirm_from; /* a reading from after this time ends a wait for health */
-	const char *aborted, *unfetched; /* doubts about groups that count as caught up */
+	struct map *ends;      /* of partitions, as first seen: an int64_t by "topic:partition" */
+	bool has_no_subject;   /* no topic or group matches, or --run names no run */
+	char *run_id;          /* of --run, whose name a later run can get too */
+	const char *skipped;   /* names the groups of Connect workers */
+	mono_ms confirm_from;  /* a reading from after this time ends a wait for health */
+	const char *unfetched; /* a doubt about a group that counts as caught up */
+	/* Without --isolation-level: a partition in which only aborted records are left. */
+	const char *aborted;
+	bool may_pass_aborted; /* such a group has members */
+	mono_ms aborted_since; /* from then on, nothing else has been pending; {0}: not so */
 };
 
 static void add_pending(struct waiting *wa, const char *topic, const char *why)
@@ -383,6 +388,21 @@ static struct backlog_of_partition check_unfetched(
 	return (struct backlog_of_partition){ 0 };
 }
 
+/* `end` is that of first_end. */
+static void note_aborted(struct waiting *wa, const struct consumer_group *gr,
+	const struct group_partition *pa, int64_t end)
+{
+	bool is_chosen = wa->job->opt->value[OPT_ISOLATION] != NULL;
+
+	if (is_chosen || group_next_read(pa, READ_UNCOMMITTED).offset >= end)
+		return;
+	wa->aborted = arena_printf(wa->job->ar,
+		"%s: only aborted records are left in %s, and kafops can't see whether the group "
+		"reads them. " ISOLATION_ADVICE,
+		STR_QUOTE(gr->name, 80), name_of(wa, pa->log));
+	wa->may_pass_aborted |= gr->n_members > 0;
+}
+
 static struct backlog_of_partition check_partition(
 	struct waiting *wa, const struct consumer_group *gr, const struct group_partition *pa)
 {
@@ -410,7 +430,7 @@ static struct backlog_of_partition check_partition(
 				name_of(wa, pa->log), log_failure(wa->job->cl, pa->log))
 		};
 	if (next.passes_aborted)
-		wa->aborted = name_of(wa, pa->log);
+		note_aborted(wa, gr, pa, end);
 	if (next.kind == NEXT_NOTHING || left.n <= 0)
 		return none;
 	if (gr->type == GROUP_SHARE)
@@ -488,6 +508,17 @@ static void check_groups(struct waiting *wa)
 					      : "no group matches");
 }
 
+/* If the members commit past the aborted records, the isolation level no longer matters. */
+static bool awaits_commit(struct waiting *wa)
+{
+	if (wa->n_pending > 0 || !wa->aborted || !wa->may_pass_aborted) {
+		wa->aborted_since = (mono_ms){ 0 };
+		return false;
+	}
+	wa->aborted_since = mono_earliest(wa->aborted_since, wa->job->mono);
+	return mono_since(wa->job->mono, wa->aborted_since) < NEXT_COMMIT_MS;
+}
+
 /* The command expects a change, so it polls sooner than in a quiet cluster. */
 static bool is_reading_due(const struct cluster *cl)
 {
@@ -532,6 +563,7 @@ static void check(struct waiting *wa)
 	arena_clear(job->ar);
 	wa->n_pending = wa->n_failed = wa->n_wanted = 0;
 	wa->aborted = wa->unfetched = wa->skipped = NULL;
+	wa->may_pass_aborted = false;
 	if (job->opt->until == UNTIL_HEALTHY)
 		check_health(wa);
 	else if (evidence.gap)
@@ -544,6 +576,8 @@ static void check(struct waiting *wa)
 		check_named_run(wa);
 	else
 		check_moves(wa);
+	if (awaits_commit(wa))
+		add_pending(wa, NULL, wa->aborted);
 	confirm_end(wa);
 	batch_follow(job, wa->wanted, wa->n_wanted,
 		job->opt->until == UNTIL_HEALTHY || job->groups ? ASK_METADATA
@@ -591,11 +625,6 @@ static void warn_of_doubts(const struct waiting *wa)
 		warn_of_runs(wa->job);
 	if (wa->skipped)
 		batch_warn(wa->job, "skipped, because %s", wa->skipped);
-	if (wa->aborted)
-		batch_warn(wa->job,
-			"aborted records are left in %s. Java consumers get them by default: to "
-			"wait for them, add --isolation-level read_uncommitted",
-			wa->aborted);
 	if (wa->unfetched)
 		batch_warn(wa->job, "%s", wa->unfetched);
 }
@@ -627,6 +656,10 @@ static int act(struct batch_job *job)
 	if (why)
 		status = wa.n_pending > 0 && !job->has_given_up ? EXIT_IN_PROGRESS
 								: EXIT_SOME_FAILED;
+	if (!why && wa.aborted) {
+		why = wa.aborted;
+		status = EXIT_REFUSED;
+	}
 	units_dur(waited, mono_since(job->mono, job->begun));
 	if (status == EXIT_DONE)
 		batch_note(job, "%s after %s", until, waited);

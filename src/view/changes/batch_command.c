@@ -260,7 +260,7 @@ static void put_reset(struct shell_writer *wr, const struct command_item *items,
 		put(wr, "%s %s", targets[target.kind], UNITS_RFC3339((wall_ms){ target.n }));
 	else
 		put(wr, "%s", targets[target.kind]);
-	if (target.kind == RESET_SKIP_RECORD)
+	if (target.kind == RESET_SKIP_RECORD && reset->is_isolation_chosen)
 		put(wr, "--isolation-level read_%scommitted",
 			reset->isolation == READ_COMMITTED ? "" : "un");
 }

@@ -20,11 +20,13 @@
 
 static struct flow *fl;
 static struct flow_group *billing;
+static bool is_isolation_chosen;
 
 static int set_up(void **unused)
 {
 	fl = flow_new();
 	billing = flow_group(fl, "billing");
+	is_isolation_chosen = false;
 	return 0;
 }
 
@@ -299,7 +301,9 @@ static const char *reset_to(int32_t partition, int kind, int64_t n)
 	fl->need.time.ms = kind == RESET_TIME ? n : 0;
 	flow_round(fl);
 	command_add_reset(cm, fixture_cluster(fl->fx),
-		&(struct reset){ "billing", .target = { kind, n } }, "orders", partition);
+		&(struct reset){ "billing", .target = { kind, n },
+			.is_isolation_chosen = is_isolation_chosen },
+		"orders", partition);
 	const char *text =
 		arena_strdup(fl->ar, cm->n_items > 0 ? cm->items->after : cm->left_out->reason);
 
@@ -329,9 +333,29 @@ static void a_partition_without_a_known_target_is_left_out(void **unused)
 	assert_string_equal(reset_to(1, RESET_LATEST, 0), "unread");
 }
 
+static void a_skip_needs_the_isolation_level_only_if_it_decides(void **unused)
+{
+	stop_group();
+	fl->need.facts |= NEED_SKIPPED_RECORDS;
+	fl->aborted.from = 1001;
+	fl->aborted.to = 1005;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "1001");
+	fl->aborted.from = 1000;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "isolation-unknown");
+	assert_string_equal(reset_to(0, RESET_SHIFT, 1), "1001");
+	fl->aborted.to = 2000;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "isolation-unknown");
+	fl->aborted.from = fl->aborted.to = 0;
+	fl->open_transaction = 1000;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "isolation-unknown");
+	is_isolation_chosen = true;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "open-transaction");
+}
+
 static void a_skip_passes_exactly_one_real_record(void **unused)
 {
 	stop_group();
+	is_isolation_chosen = true;
 	fl->need.facts |= NEED_SKIPPED_RECORDS;
 	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "1001");
 	fl->aborted.from = 1000;
@@ -421,6 +445,7 @@ UNIT_MAIN()
 		TEST(a_file_has_a_limit_of_lines),
 		TEST(a_target_that_retention_reaches_soon_is_noticed),
 		TEST(an_expiry_is_fixed_only_if_kafkas_own_is_near_or_unknown),
+		TEST(a_skip_needs_the_isolation_level_only_if_it_decides),
 		TEST(a_skip_passes_exactly_one_real_record),
 		TEST(a_target_stays_within_the_log),
 		TEST(a_partition_without_a_known_target_is_left_out),

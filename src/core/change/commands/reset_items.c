@@ -61,9 +61,20 @@ struct choosing {
 	struct reset_choice *choice;
 	const struct cluster *cl;
 	const struct partition_log *log; /* may be NULL */
-	enum isolation isolation;
+	const struct reset *reset;
 	struct arena *ar;
 };
+
+bool reset_needs_isolation(const struct reset *reset, const struct group_partition *pa)
+{
+	if (reset->is_isolation_chosen || reset->target.kind != RESET_SKIP_RECORD)
+		return false;
+	struct next_read next = group_next_read(pa, READ_COMMITTED);
+
+	if (next.place != COMMIT_INSIDE)
+		return false;
+	return next.passes_aborted || next.kind == NEXT_HELD;
+}
 
 /* Returns -1, as the offset. */
 static int64_t exclude(struct choosing *ch, const char *reason, const char *text)
@@ -84,10 +95,13 @@ static int64_t exclude_unread(struct choosing *ch)
 static int64_t after_next_record(struct choosing *ch)
 {
 	const struct group_partition *pa = partition_of(ch->it, ch->cl);
-	struct next_read next = next_read_of(-1, ch->log->range, NULL, ch->isolation);
+	struct next_read next = next_read_of(-1, ch->log->range, NULL, ch->reset->isolation);
 
+	if (pa && reset_needs_isolation(ch->reset, pa))
+		return exclude(ch, RESET_ISOLATION_UNKNOWN,
+			"The next record is aborted, or in an open transaction.");
 	if (pa)
-		next = group_next_read(pa, ch->isolation);
+		next = group_next_read(pa, ch->reset->isolation);
 	ch->choice->passes_aborted = next.passes_aborted;
 	if (next.place != COMMIT_INSIDE)
 		return exclude(ch, "no-offset",
@@ -98,13 +112,11 @@ static int64_t after_next_record(struct choosing *ch)
 	if (next.kind == NEXT_HELD)
 		return exclude(ch, "open-transaction",
 			"An open transaction holds back a read_committed consumer, so a skip "
-			"doesn't help. See kafops transactions. A consumer with Java's default "
-			"isolation.level doesn't wait. For such a consumer, use --isolation-level "
-			"read_uncommitted.");
+			"doesn't help. See kafops transactions.");
 	if (next.kind == NEXT_UNFETCHED)
 		return exclude(ch, "unread",
 			arena_printf(ch->ar, "The next record is unknown: %s.",
-				why_unfetched(ch->cl->traffic, pa, ch->isolation)));
+				why_unfetched(ch->cl->traffic, pa, ch->reset->isolation)));
 	/* A record that has arrived during the round can't be the record that is meant. */
 	if (next.kind == NEXT_RECORD && next.offset < ch->log->range.end)
 		return next.offset + 1;
@@ -219,7 +231,7 @@ static void complete(struct command *cm, const struct cluster *cl, const struct 
 		.choice = arena_alloc(ar, sizeof(*ch.choice)),
 		.cl = cl,
 		.log = traffic_log(cl->traffic, it->topic, it->partition),
-		.isolation = reset->isolation,
+		.reset = reset,
 		.ar = ar };
 
 	*ch.choice = (struct reset_choice){ .target = reset->target,

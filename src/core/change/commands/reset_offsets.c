@@ -208,8 +208,28 @@ static bool check_group(struct check *ck, const struct command_item *first)
 	return true;
 }
 
+/* No other partition may go ahead, because the repeated command would skip a second record there.
+ */
+static bool check_isolation(struct check *ck)
+{
+	for (size_t i = 0; i < ck->cm->n_left_out; i++) {
+		const struct command_item *it = &ck->cm->left_out[i];
+
+		if (!str_same(it->reason, RESET_ISOLATION_UNKNOWN))
+			continue;
+		check_error(ck, RESET_ISOLATION_UNKNOWN,
+			"The record to skip in %s depends on the consumers' isolation.level, which "
+			"kafops can't see. " ISOLATION_ADVICE,
+			it->name);
+		return false;
+	}
+	return true;
+}
+
 static void check(struct check *ck)
 {
+	if (!check_isolation(ck))
+		return;
 	if (ck->cm->n_items > 0 && !check_group(ck, ck->cm->items))
 		return;
 	for (size_t i = 0; i < ck->cm->n_items; i++)

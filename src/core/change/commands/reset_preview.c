@@ -211,9 +211,8 @@ static const struct remark {
 	enum severity severity;
 	const char *kind, *head, *tail;
 } remarks[] = {
-	{ passes_aborted, SEVERITY_WARNING, "aborted-records", "kafops passes aborted records in ",
-		". A consumer with Java's default isolation.level gets these records first. For "
-		"such a consumer, use --isolation-level read_uncommitted." },
+	{ passes_aborted, SEVERITY_INFO, "aborted-records", "Aborted records come first in ",
+		". They don't count, because only consumers with read_uncommitted get them." },
 	{ has_nothing_to_skip, SEVERITY_INFO, "no-record", "No record is left to skip in ", "." },
 	{ is_undated, SEVERITY_WARNING, "no-dated-record", "No dated record was found in ",
 		" since that time, so the target is the end. For records without timestamps, "
