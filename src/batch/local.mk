@@ -6,6 +6,7 @@ libbatch_a_SOURCES = \
 	include/batch/commands.def \
 	include/batch/configs.h \
 	include/batch/diagnosis.h \
+	include/batch/failed_runs.h \
 	include/batch/groups.h \
 	include/batch/job.h \
 	include/batch/open_runs.h \
@@ -60,6 +61,7 @@ libbatch_a_SOURCES = \
 	src/batch/diagnosis/steps.c \
 	src/batch/diagnosis/zookeeper.c \
 	src/batch/duties.c \
+	src/batch/failed_runs.c \
 	src/batch/groups.c \
 	src/batch/job.c \
 	src/batch/open_runs.c \

@@ -116,6 +116,7 @@ libcore_a_SOURCES = \
 	include/core/rounds/narrow.h \
 	include/core/rounds/round.h \
 	include/core/rounds/store.h \
+	include/core/run/aftermath.h \
 	include/core/run/alarm.h \
 	include/core/run/driver.h \
 	include/core/run/part.h \
@@ -415,6 +416,7 @@ libcore_a_SOURCES = \
 	src/core/rounds/searches.c \
 	src/core/rounds/store.c \
 	src/core/run/alarm.c \
+	src/core/run/checks/aftermath.c \
 	src/core/run/checks/cancel_check.c \
 	src/core/run/checks/goal_result.c \
 	src/core/run/checks/goal_state.c \

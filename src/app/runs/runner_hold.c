@@ -227,6 +227,29 @@ bool hold_take(struct runner *rn, struct run_slot *slot, long token, struct err 
 	return true;
 }
 
+bool hold_close_ended(struct runner *rn, struct run_slot *slot, struct err *err)
+{
+	struct err why = { 0 };
+
+	/* The process that has ended the run keeps the lock until its report is saved. */
+	if (!lock(rn, slot, 0, &why))
+		return err_set(err, why.code, "can't close run %s: %s", slot->id, why.text);
+	slot_load(rn, slot);
+	slot_finish_io(rn, slot, true);
+	bool is_saved = false;
+
+	if (slot->run) {
+		slot->saved_gen = slot->run->gen++;
+		slot->run->is_closed = true;
+		run_note(slot->run, session_now(rn->op->ss), SEVERITY_INFO,
+			"Closed by %s, who has acknowledged the failure.", runner_user(rn));
+		is_saved = slot_save_whole(rn, slot);
+	}
+	unlock(slot, true);
+	slot->is_pinned = rn->has_news = true;
+	return is_saved || err_copy(err, &slot->error);
+}
+
 /* If the file was removed or overwritten, only we still know the throttles to restore. */
 static void check_file(struct run_slot *slot)
 {

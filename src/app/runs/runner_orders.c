@@ -12,6 +12,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/run/aftermath.h"
+
 enum { ORDERS_VERSION = 3 };
 
 static const char *const verbs[] = {
@@ -286,6 +288,8 @@ bool orders_give(struct runner *rn, struct run_slot *slot, struct run_order *ord
 
 	err_init(&slot->refusal);
 	rn->has_news = true;
+	if (orders[0].verb == ORDER_CLOSE && is_new_hold && run_has_open_failure(slot->run))
+		return hold_close_ended(rn, slot, err);
 	if (slot->holder[0] == '\0' && !hold_check_journal(err))
 		return false;
 	if (!hold_take(rn, slot, 0, &why) && why.code != ERR_REFUSED)

@@ -212,6 +212,8 @@ bool hold_check_journal_file(struct err *err);
 bool hold_take(struct runner *rn, struct run_slot *slot, long token, struct err *err);
 /* The same for a slot without a lease, and without closing the run's intents in the journal. */
 bool hold_lock_open(struct runner *rn, struct run_slot *slot, long token, struct err *err);
+/* Records that a person has closed a run that has ended with a failure. */
+bool hold_close_ended(struct runner *rn, struct run_slot *slot, struct err *err);
 /* The next save names this process as the driver. */
 void hold_record_process(struct run_slot *slot);
 /* Not during the slot's turn. */

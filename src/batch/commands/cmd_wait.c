@@ -3,6 +3,7 @@
 #include "app/exit.h"
 #include "app/runs/runner.h"
 #include "base/map.h"
+#include "batch/failed_runs.h"
 #include "batch/groups.h"
 #include "batch/open_runs.h"
 #include "batch/wait.h"
@@ -190,32 +191,6 @@ static void check_deletions(struct waiting *wa)
 		add_failed(wa, NULL, "can't read the queue of deletions");
 }
 
-/* `run` has ended, and one of its partitions of --topic has failed or was refused. */
-static bool has_failure(struct batch_job *job, const struct run *run)
-{
-	for (size_t i = 0; i < run->n_parts; i++) {
-		const struct run_part *part = &run->parts[i];
-		bool has_failed = part->state == PART_FAILED || part->state == PART_REFUSED;
-
-		if (has_failed && batch_wants_text(job, part->target.topic))
-			return true;
-	}
-	return false;
-}
-
-static const char *result_text(struct batch_job *job, const struct run_entry *entry)
-{
-	const struct run *run = entry->run;
-	const char *text = arena_printf(
-		job->ar, "run %s has ended: %s", entry->id, run_done_text(run, job->cl, job->ar));
-
-	if (run->is_goal_missed && run->goal_result)
-		return arena_printf(job->ar, "%s. %s", text, run->goal_result);
-	if (run->is_closed)
-		return arena_printf(job->ar, "%s. It was closed, and a throttle may remain", text);
-	return text;
-}
-
 /* Kafka finishes the moving partitions of such a run, but no process starts the others. */
 static void check_lost_runs(struct waiting *wa)
 {
@@ -245,24 +220,8 @@ static void check_runs(struct waiting *wa)
 			add_pending(wa, NULL,
 				arena_printf(
 					job->ar, "%s drives run %s", entry->holder, entry->id));
-		else if (entry->run && entry->run->ended_at.ms >= wa->begun.ms &&
-			has_failure(job, entry->run))
-			add_failed(wa, NULL, result_text(job, entry));
-	}
-}
-
-/* A script may have started a run just before the wait. */
-static void warn_of_runs(struct batch_job *job)
-{
-	const struct run_list *runs = job->world.facts.runs;
-
-	open_runs_report(job);
-	for (size_t i = 0; i < runs->n; i++) {
-		const struct run *run = runs->v[i].run;
-
-		if (run && run->ended_at.ms > job->now.ms - MOVE_KEPT_MS && has_failure(job, run))
-			batch_warn(job, "%s. To wait for a run's result, use --run",
-				result_text(job, &runs->v[i]));
+		else if (failed_run_counts(job, entry, wa->begun))
+			add_failed(wa, NULL, ended_run_text(job, entry));
 	}
 }
 
@@ -292,7 +251,7 @@ static void check_named_run(struct waiting *wa)
 	else if (run_entry_is_open(entry))
 		add_failed(wa, NULL, open_run_text(job, entry));
 	else if (run->by_state[PART_DONE] < run->n_parts || run->is_goal_missed || run->is_closed)
-		add_failed(wa, NULL, result_text(job, entry));
+		add_failed(wa, NULL, ended_run_text(job, entry));
 }
 
 /* Only a broker's log dirs show a move between them. */
@@ -316,6 +275,19 @@ static void check_dirs(struct waiting *wa)
 	}
 }
 
+/* Nothing moves in a topic whose name is mistyped. */
+static void check_topic(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	struct err err = { 0 };
+
+	if (!job->has_match)
+		batch_match_topics(job);
+	wa->has_no_subject = batch_job_found_no_topic(job, &err);
+	if (wa->has_no_subject)
+		add_failed(wa, NULL, arena_strdup(job->ar, err.text));
+}
+
 static void check_moves(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
@@ -331,6 +303,9 @@ static void check_moves(struct waiting *wa)
 					? ""
 					: arena_printf(job->ar, "the move of partition %d is %s",
 						  mv->partition, move_phase_name(mv->phase)));
+	check_topic(wa);
+	if (wa->has_no_subject)
+		return;
 	if (cluster_moves_failure(job->cl))
 		add_failed(wa, NULL, moves_gap_text(job->cl, job->ar));
 	else if (!cluster_knows_requested_moves(job->cl) || !cluster_assignments_are_whole(job->cl))
@@ -621,8 +596,11 @@ static void warn_of_doubts(const struct waiting *wa)
 {
 	if (wa->job->groups)
 		batch_warn_unmatched_groups(wa->job);
-	if (wa->job->opt->until == UNTIL_MOVED && !wa->job->opt->run)
-		warn_of_runs(wa->job);
+	if (wa->job->opt->until == UNTIL_MOVED && !wa->job->opt->run) {
+		batch_warn_unmatched(wa->job);
+		open_runs_report(wa->job);
+		failed_runs_report(wa->job);
+	}
 	if (wa->skipped)
 		batch_warn(wa->job, "skipped, because %s", wa->skipped);
 	if (wa->unfetched)
@@ -643,7 +621,7 @@ static int act(struct batch_job *job)
 	map_free(&wa.ends, map_free_block);
 	mem_free(&wa.run_id);
 	job->has_failed |= wa.has_no_subject;
-	job->has_match = true; /* no match counts as done */
+	job->has_match = true; /* check_topic has judged that */
 	job->is_refused = is_other_cluster(job);
 	if (job->is_refused)
 		why = "the profile expects another cluster";
@@ -669,6 +647,8 @@ static int act(struct batch_job *job)
 		batch_warn(job, "can't confirm \"%s\": %s", until, why);
 	if (status == EXIT_DONE)
 		warn_of_doubts(&wa);
+	if (status == EXIT_SOME_FAILED && job->opt->until == UNTIL_MOVED)
+		failed_runs_advise(job);
 	json_put(item, "until", json_text(until));
 	json_put(item, "reached", json_boolean(status == EXIT_DONE));
 	json_put(item, "waited_ms", json_integer(mono_since(job->mono, job->begun)));

@@ -3,6 +3,7 @@
 #include "app/world/loop.h"
 #include "batch/configs.h"
 #include "core/pattern/pattern.h"
+#include "core/run/aftermath.h"
 #include "core/run/part.h"
 #include "core/run/unmet.h"
 #include "core/throttles/lag_limit.h"
@@ -379,6 +380,44 @@ static int check_later_orders(struct reassign *re, const struct run_entry *entry
 	return EXIT_DONE;
 }
 
+static bool is_released(const struct reassign *re)
+{
+	const struct run_list *list = runner_list(re->runner);
+
+	for (size_t i = 0; i < list->n && !is_late(re); i++)
+		if (list->v[i].run && run_has_open_failure(list->v[i].run) && list->v[i].holder)
+			return false;
+	return true;
+}
+
+static int close_failed_run(struct reassign *re, const char *id)
+{
+	struct run_order order = { .verb = ORDER_CLOSE };
+	struct err err = { 0 };
+
+	if (re->opt->execute) {
+		int status = reassign_wait(re, is_released);
+
+		if (status != EXIT_DONE)
+			return status;
+		if (!runner_order(re->runner, id, &order, &err))
+			return reassign_fail(re, &err);
+	}
+	const struct run_entry *entry = reassign_find(re, id);
+
+	if (!entry)
+		return EXIT_FAILED;
+	if (re->opt->output != OUTPUT_TABLE)
+		reassign_add_run(re, entry->run);
+	batch_note(re->job, "Run %s has ended: %s. Closing it moves no partition.", id,
+		run_report_counts(entry->run, re->job->cl, re->ar));
+	if (re->opt->execute)
+		batch_note(re->job, "The run is closed, so wait --until moved now ignores it.");
+	else
+		reassign_note_dry_run(re, "close the run", -1, "");
+	return EXIT_DONE;
+}
+
 int reassign_control(struct reassign *re)
 {
 	const struct run_entry *entry = reassign_find(re, re->opt->run);
@@ -389,6 +428,8 @@ int reassign_control(struct reassign *re)
 	if (!entry)
 		return EXIT_FAILED;
 	id = arena_strdup(re->ar, entry->id);
+	if (re->opt->closes && entry->run && run_has_open_failure(entry->run))
+		return close_failed_run(re, id);
 	if (!run_entry_is_open(entry))
 		return reassign_refuse(re, "run %s has ended.", id);
 	if (entry->held == HELD_BY_NONE && re->opt->continues)
