@@ -22,6 +22,7 @@ libapp_a_SOURCES = \
 	include/app/world/duty_keeper.h \
 	include/app/world/loop.h \
 	include/app/world/recorder.h \
+	include/app/world/throttle_keeper.h \
 	include/app/world/world.h \
 	src/app/audit.c \
 	src/app/background.c \
@@ -77,4 +78,5 @@ libapp_a_SOURCES = \
 	src/app/world/duty_keeper.c \
 	src/app/world/loop.c \
 	src/app/world/recorder.c \
+	src/app/world/throttle_keeper.c \
 	src/app/world/world.c

@@ -148,6 +148,7 @@ libcore_a_SOURCES = \
 	include/core/throttles/throttle.h \
 	include/core/throttles/throttle_advice.h \
 	include/core/throttles/throttle_effect.h \
+	include/core/throttles/throttle_notes.h \
 	include/core/throttles/timetable.h \
 	include/core/timeline/causes.h \
 	include/core/timeline/inflow.h \
@@ -494,6 +495,7 @@ libcore_a_SOURCES = \
 	src/core/throttles/throttle_command.c \
 	src/core/throttles/throttle_effect.c \
 	src/core/throttles/throttle_list.c \
+	src/core/throttles/throttle_notes.c \
 	src/core/throttles/timetable.c \
 	src/core/timeline/causes.c \
 	src/core/timeline/clues.c \

@@ -55,7 +55,8 @@ configure brokers 1 follower.replication.throttled.rate=5000000
 configure brokers 2 follower.replication.throttled.rate=5000000
 wait_config 1 brokers/1 follower.replication.throttled.rate
 wait_config 2 brokers/2 follower.replication.throttled.rate
-ask throttles --clear-leftover --operate --execute >/dev/null
+install -m 600 <(printf '[profile now]\nleftover-minutes = 0\n') "$scratch/config"
+ask throttles --config "$scratch/config" --cluster now --clear-leftover --operate --execute >/dev/null
 is 'a rate that an unlisted topic may use is not leftover' \
     "$(jq -r '[.items[] | select(.action == "removed") | .name] | sort | join(" ")' "$scratch/out")" '2 orders'
 done_testing

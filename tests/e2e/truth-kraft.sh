@@ -177,7 +177,10 @@ truth_killed_broker()
     set_config brokers 3 "$follower_rate=1000000000"
     ok 'the ISR grows' poll partitions_differ 'payments-0 2 3,2'
     must sandbox sync
-    ok 'then kafops removes the throttle' exits_with 0 throttles --clear-leftover "${change[@]}"
+    ok 'kafops then waits for leftover-minutes' exits_with 3 throttles --clear-leftover "${change[@]}"
+    install -m 600 <(printf '[profile now]\nleftover-minutes = 0\n') "$scratch/config"
+    ok '... and without that limit, it removes the throttle' \
+        exits_with 0 throttles --config "$scratch/config" --cluster now --clear-leftover "${change[@]}"
     ok 'the console shows the full ISR' wait_text 'all in sync'
     must sandbox sync
     must sandbox kafka leader-election --election-type preferred --all-topic-partitions

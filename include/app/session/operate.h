@@ -56,6 +56,7 @@ struct change_read {
 /* The owner sets `ds`, and may use the fields up to `has_news`. */
 struct operate {
 	const struct deletions *ds; /* NULL: unknown */
+	const struct throttle_notes *throttle_notes;
 	struct gate *gate;
 	const struct change *change; /* of the gate */
 	struct audit *journal;

@@ -12,10 +12,11 @@ enum {
 	WORLD_DELETIONS = 1 << 1,
 	WORLD_MOVES = 1 << 2,
 	WORLD_GATE = 1 << 3,
-	WORLD_RUNS = 1 << 4,   /* opens the gate too */
-	WORLD_EVENTS = 1 << 5, /* the timeline */
-	WORLD_DUTIES = 1 << 6, /* opens the gate too */
-	WORLD_CLOCK = 1 << 7   /* only in `changed`: a replay has reached another second */
+	WORLD_RUNS = 1 << 4,      /* opens the gate too */
+	WORLD_EVENTS = 1 << 5,    /* the timeline */
+	WORLD_DUTIES = 1 << 6,    /* opens the gate too */
+	WORLD_THROTTLES = 1 << 7, /* their ages; WORLD_PROBLEMS has them too */
+	WORLD_CLOCK = 1 << 8      /* only in `changed`: a replay has reached another second */
 };
 
 struct world {
@@ -28,6 +29,7 @@ struct world {
 	struct runner *runner;
 	struct recorder *recorder;
 	struct duty_keeper *duty_keeper;
+	struct throttle_keeper *throttle_keeper;
 	struct operate op;
 
 	unsigned changed;          /* WORLD_*, since world_clear_changes */

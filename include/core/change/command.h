@@ -55,6 +55,7 @@ struct command_facts {
 	const struct appraisal *ap; /* NULL: not queried */
 	uint64_t ap_gen;            /* rises when `ap` has other results */
 	wall_ms now;
+	const struct throttle_notes *throttle_notes; /* NULL: there are none */
 };
 
 /* A command with its items, in words. Only the first three are required. */

@@ -17,6 +17,7 @@ struct world_facts {
 	const struct timeline *timeline;
 	const struct operate *operate; /* only app and ui can look into it */
 	const struct duties *duties;   /* their changes count as those of `problems` */
+	const struct throttle_notes *throttle_notes;
 	/* Each grows when its part changes. */
 	struct world_versions {
 		uint64_t problems, deletions, moves, runs, timeline;

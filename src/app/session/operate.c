@@ -15,7 +15,8 @@
 struct command_facts operate_facts(const struct operate *op)
 {
 	return (struct command_facts){ session_cluster(op->ss), op->ds, op->po,
-		op->ap_limit > 0 ? &op->ap : NULL, op->ap_gen, session_now(op->ss) };
+		op->ap_limit > 0 ? &op->ap : NULL, op->ap_gen, session_now(op->ss),
+		op->throttle_notes };
 }
 
 static struct command_facts get_facts(void *ctx)

@@ -5,6 +5,7 @@
 #include "app/session/session.h"
 #include "app/world/duty_keeper.h"
 #include "app/world/recorder.h"
+#include "app/world/throttle_keeper.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/change.h"
@@ -102,6 +103,11 @@ void world_open(struct world *world, const struct options *opt, struct session *
 		world->duty_keeper = duty_keeper_new(world);
 		world->facts.duties = duty_keeper_duties(world->duty_keeper);
 	}
+	if (parts & (WORLD_THROTTLES | WORLD_PROBLEMS)) {
+		world->throttle_keeper = throttle_keeper_new(world);
+		world->facts.throttle_notes = throttle_keeper_notes(world->throttle_keeper);
+		world->op.throttle_notes = world->facts.throttle_notes;
+	}
 	session_on_replay_step(ss, on_replay_step, world);
 }
 
@@ -109,6 +115,7 @@ void world_close(struct world *world)
 {
 	if (world->ss)
 		session_on_replay_step(world->ss, NULL, NULL);
+	throttle_keeper_free(&world->throttle_keeper);
 	duty_keeper_free(&world->duty_keeper);
 	recorder_free(&world->recorder);
 	runner_free(&world->runner);
@@ -135,11 +142,15 @@ void world_update(struct world *world)
 	bool has_news = world->op.has_news;
 
 	infer(world);
+	if (world->throttle_keeper)
+		throttle_keeper_update(world->throttle_keeper);
 	if (world->facts.operate) /* its checks read the deletions */
 		world->verdict =
 			operate_update(&world->op, world->changed & WORLD_DELETIONS ? NULL : &ch);
 	if (has_news || world->op.has_news || world->verdict != GATE_OK)
 		note_change(world, WORLD_GATE);
+	if (world->throttle_keeper && (world->changed & WORLD_GATE))
+		throttle_keeper_follow_gate(world->throttle_keeper);
 	bool is_urgent = (world->changed & WORLD_GATE) || (ch.bits & (CHG_GROUPS | CHG_CONN));
 
 	if (world->duty_keeper && duty_keeper_update(world->duty_keeper, is_urgent))

@@ -53,8 +53,20 @@ static bool fill_throttle(const struct batch_change *bc, const struct command_it
 	return true;
 }
 
+/* Only a table gets the texts of its items as warnings, but a script needs the time too. */
+static void explain_wait(struct batch_change *bc)
+{
+	for (size_t i = 0; bc->job->opt->output != OUTPUT_TABLE && i < bc->cm->n_left_out; i++) {
+		if (str_same(bc->cm->left_out[i].reason, "may-be-needed")) {
+			batch_warn(bc->job, "%s", bc->cm->left_out[i].text);
+			return;
+		}
+	}
+}
+
 static const struct batch_change_form removal = { &command_clear_throttles, "would-remove",
-	"removed", "not-needed", .before = "value", .fill = fill_throttle };
+	"removed", "not-needed", .before = "value", .explain = explain_wait,
+	.fill = fill_throttle };
 
 static int clear_leftover(struct batch_job *job)
 {
@@ -79,7 +91,7 @@ const struct batch_command cmd_clear_leftover = {
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_SETTINGS, /* as for cmd_elect */
 	.asks_alone = ASK_DISKS, /* only log dirs show the topics that are not listed */
-	.parts = WORLD_DELETIONS | WORLD_RUNS,
+	.parts = WORLD_DELETIONS | WORLD_RUNS | WORLD_THROTTLES,
 	.reads_config = batch_any_topic,
 	.change = &removal,
 	.act = clear_leftover,

@@ -254,6 +254,6 @@ const struct batch_command cmd_throttles = { .list = BATCH_NO_LIST,
 	.fields = throttle_fields,
 	.table_fields = throttle_columns,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
-	.parts = WORLD_RUNS,
+	.parts = WORLD_RUNS | WORLD_THROTTLES,
 	.reads_config = batch_any_topic,
 	.run = list_throttles };

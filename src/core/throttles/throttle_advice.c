@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/cluster/cluster.h"
+#include "core/throttles/throttle_notes.h"
 
 int64_t throttle_rate(const struct throttle *to)
 {
@@ -46,25 +47,18 @@ const char *throttle_limit_text(const struct throttle *to, struct arena *ar)
 	return limit;
 }
 
-/* ZooKeeper has only the time of the last change to the whole config. */
-static dur_ms age_of(const struct cluster *cl, const struct throttle *to, wall_ms now)
+bool throttle_is_new(const struct cluster *cl, const struct throttle_notes *notes,
+	const struct policy *po, const struct throttle *to, wall_ms now)
 {
-	const struct topic *tp = to->topic ? cluster_topic_find(cl, to->topic) : NULL;
-	const struct broker *br = cluster_broker_find(cl, to->broker);
-	int64_t changed = tp ? tp->config_changed.ms : br ? br->config_changed.ms : 0;
+	if (to->use != THROTTLE_LEFT)
+		return false;
+	dur_ms age = throttle_age(cl, notes, to, now);
 
-	return changed ? cluster_age(cl, (wall_ms){ changed }, now) : INT64_MAX;
+	return age >= 0 && age < (dur_ms)po->leftover_minutes * 60000;
 }
 
-bool throttle_is_new(
-	const struct cluster *cl, const struct policy *po, const struct throttle *to, wall_ms now)
-{
-	return to->use == THROTTLE_LEFT && po->leftover_minutes > 0 &&
-		age_of(cl, to, now) < (dur_ms)po->leftover_minutes * 60000;
-}
-
-const char *throttle_advice(const struct cluster *cl, const struct policy *po,
-	const struct throttle *to, wall_ms now, struct arena *ar)
+const char *throttle_advice(const struct cluster *cl, const struct throttle_notes *notes,
+	const struct policy *po, const struct throttle *to, wall_ms now, struct arena *ar)
 {
 	bool is_one = to->n_serves == 1;
 
@@ -76,13 +70,14 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 			to->run);
 	switch (to->use) {
 	case THROTTLE_LEFT:
-		if (!throttle_is_new(cl, po, to, now))
+		if (!throttle_is_new(cl, notes, po, to, now))
 			return "Leftover: its moves are over. {Clear-leftover|run kafops throttles "
 			       "--clear-leftover} to review all. To remove "
 			       "only this one:";
 		return arena_printf(ar,
-			"Looks leftover, but was set %s ago: a move may still start. To remove it:",
-			UNITS_DUR(age_of(cl, to, now)));
+			"Looks leftover, but was %s %s ago: a move may still start. To remove it:",
+			behaviour_of(cl)->knows_times ? "set" : "seen",
+			UNITS_DUR(throttle_age(cl, notes, to, now)));
 	case THROTTLE_UNUSED:
 		if (to->topic)
 			return "Not leftover: moves don't throttle all replicas. If unintended, "

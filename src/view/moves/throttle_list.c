@@ -41,7 +41,7 @@ static struct value get_moves(const struct item *it)
 		return value_if(it->form == FORM_ORDER, VALUE_COUNT, (int64_t)to->n_serves);
 	if (to->use != THROTTLE_LEFT)
 		return value_so_far(to->is_whole, VALUE_COUNT, (int64_t)to->n_serves);
-	return throttle_is_new(it->cl, it->policy, to, it->now)
+	return throttle_is_new(it->cl, it->view->world->throttle_notes, it->policy, to, it->now)
 		? value_text("new")
 		: value_ranked(0, CELL_DEGRADED, "leftover");
 }
@@ -121,7 +121,8 @@ static void describe(struct view *view)
 	size_t n_new = 0;
 
 	for (size_t i = 0; i < all->n; i++)
-		n_new += throttle_is_new(view->cl, view->world->policy, &all->v[i], view->now);
+		n_new += throttle_is_new(view->cl, view->world->throttle_notes, view->world->policy,
+			&all->v[i], view->now);
 	view->is_partial = all->n_unread > 0;
 	view_title(view, "%s, %zu leftover", view_all(view), all->n_leftover);
 	if (n_new > 0)
@@ -140,7 +141,9 @@ static void describe(struct view *view)
 static void row_head(const struct item *it, struct strbuf *out)
 {
 	strbuf_printf(out, "%s\n",
-		advice_text(it->view, throttle_advice(it->cl, it->policy, it->of, it->now, it->ar),
+		advice_text(it->view,
+			throttle_advice(it->cl, it->view->world->throttle_notes, it->policy, it->of,
+				it->now, it->ar),
 			it->ar));
 	if (throttle(it)->broker != BROKER_NONE &&
 		cluster_broker_alive(it->cl, throttle(it)->broker) == KNOW_ABSENT)

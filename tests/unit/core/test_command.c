@@ -61,7 +61,7 @@ static void choose(struct world *w, const char *name, bool by_hand)
 static const struct findings *check(struct world *w)
 {
 	findings_fini(&w->fs);
-	w->fs = command_check(w->cm, &(struct command_facts){ fixture_cluster(w->fx), w->ds, &w->po, w->ap, 0, fixture_now(w->fx) });
+	w->fs = command_check(w->cm, &(struct command_facts){ fixture_cluster(w->fx), w->ds, &w->po, w->ap, .now = fixture_now(w->fx) });
 	return &w->fs;
 }
 
@@ -824,10 +824,10 @@ static void a_marker_that_was_taken_away_is_put_again(void **state)
 	stage_look(st);
 	assert_true(st->de->acts & DELETION_ACT_PUT_MARKER);
 	assert_true(command_add_topic(mark, &st->cl, "t", true) && command_add_topic(ask, &st->cl, "t", true));
-	fs = command_check(mark, &(struct command_facts){ &st->cl, st->ds, &po, NULL, 0, fixture_now(st->fx) });
+	fs = command_check(mark, &(struct command_facts){ &st->cl, st->ds, &po, .now = fixture_now(st->fx) });
 	assert_null(findings_find(&fs, "brokers-answer", "t"));
 	findings_fini(&fs);
-	fs = command_check(ask, &(struct command_facts){ &st->cl, st->ds, &po, NULL, 0, fixture_now(st->fx) });
+	fs = command_check(ask, &(struct command_facts){ &st->cl, st->ds, &po, .now = fixture_now(st->fx) });
 	assert_non_null(findings_find(&fs, "marker-removed", "t"));
 	assert_int_equal(findings_find(&fs, "marker-removed", "t")->severity, SEVERITY_ERROR);
 	findings_fini(&fs);

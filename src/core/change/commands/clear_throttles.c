@@ -5,18 +5,51 @@
  */
 #include "core/change/check.h"
 
+#include "base/minmax.h"
 #include "core/change/address_map.h"
 #include "core/pattern/policy.h"
-#include "core/throttles/throttle.h"
+#include "core/throttles/throttle_notes.h"
+
+enum { MINUTE_MS = 60000, SECOND_MS = 1000 };
 
 /* Tools set the throttles before the moves start, so a new throttle only looks leftover. */
-static bool is_recent(const struct command_facts *fa, wall_ms changed)
+static dur_ms time_to_wait(const struct command_facts *fa, const struct throttle *to)
 {
-	int64_t least_ms = (int64_t)fa->po->leftover_minutes * 60000;
+	dur_ms least = (dur_ms)fa->po->leftover_minutes * MINUTE_MS;
+	dur_ms age = throttle_age(fa->cl, fa->throttle_notes, to, fa->now);
 
-	if (changed.ms == 0)
-		return least_ms > 0 && behaviour_of(fa->cl)->knows_times;
-	return least_ms > 0 && cluster_age(fa->cl, changed, fa->now) < least_ms;
+	return MAX(least - MAX(age, 0), 0);
+}
+
+/* One time for all throttles, because a new rate also holds back the lists that name its broker. */
+static const char *advice_to_wait(
+	const struct command_facts *fa, const struct throttles *all, struct arena *ar)
+{
+	char text[CLOCK_TEXT_MAX];
+	const char *clock = cluster_clock_text(fa->cl, text);
+	dur_ms wait = 0;
+	SCOPED_STRBUF(advice);
+
+	for (size_t i = 0; i < all->n; i++)
+		if (all->v[i].use == THROTTLE_LEFT)
+			wait = MAX(wait, time_to_wait(fa, &all->v[i]));
+	if (wait == 0)
+		return "A move may still need this. Retry when no listed partition is moving.";
+	wall_ms due = { fa->now.ms + wait + SECOND_MS };
+
+	strbuf_put(&advice, "A move may still need this, because tools set throttles first. ");
+	if (!behaviour_of(fa->cl)->knows_times)
+		strbuf_put(&advice,
+			"Brokers don't report a throttle's age, so kafops counts from when it "
+			"first "
+			"saw the throttle unused. ");
+	strbuf_printf(&advice,
+		"Repeat this at %s, when the throttles have been unchanged for %u min. To remove "
+		"them now, set leftover-minutes = 0 in the profile.",
+		UNITS_MOMENT(due, fa->now), fa->po->leftover_minutes);
+	if (*clock)
+		strbuf_printf(&advice, " %s", clock);
+	return strbuf_to_arena(&advice, ar);
 }
 
 /* Whether a move may still need a list. Then its brokers are added to `needed`. */
@@ -25,8 +58,7 @@ static bool is_list_needed(const struct command_facts *fa, const struct throttle
 {
 	const struct topic *tp = cluster_topic_find(fa->cl, to->topic);
 	struct throttle_list list;
-	bool is_needed =
-		!throttle_list_of(tp, to->setting, &list) || is_recent(fa, tp->config_changed);
+	bool is_needed = !throttle_list_of(tp, to->setting, &list) || time_to_wait(fa, to) > 0;
 
 	for (size_t i = 0; i < list.n; i++) {
 		const struct partition *pt = topic_partition_find(tp, list.v[i].partition);
@@ -41,23 +73,17 @@ static bool is_list_needed(const struct command_facts *fa, const struct throttle
 }
 
 static void add_throttle(struct command *cm, const struct command_facts *fa,
-	const struct throttle *to, bool is_needed)
+	const struct throttle *to, bool is_needed, const char *advice)
 {
 	struct command_item *it = command_add(cm, to->topic != NULL ? to->topic : "",
 		PARTITION_NONE, to->broker, to->setting_name);
 	const struct broker *br = cluster_broker_find(fa->cl, to->broker);
-	char text[CLOCK_TEXT_MAX];
-	const char *clock = cluster_clock_text(fa->cl, text);
 	const char *unchecked = map_refusal_of_broker(fa->cl, to->broker, cm->text);
 
 	it->name = arena_printf(cm->text, "%s %s", to->owner, to->setting_name);
 	it->detail = it->before = arena_strdup(cm->text, to->value);
 	if (is_needed)
-		command_leave_out(it, ITEM_EXCLUDED, "may-be-needed",
-			arena_printf(cm->text,
-				"A move may still need this. Retry when no listed partition is "
-				"moving and the throttles have been unchanged for %u min.%s%s",
-				fa->po->leftover_minutes, *clock ? " " : "", clock));
+		command_leave_out(it, ITEM_EXCLUDED, "may-be-needed", advice);
 	else if (to->topic != NULL && cluster_topic_find(fa->cl, to->topic)->deleting)
 		command_leave_out(it, ITEM_NOT_NEEDED, "deleting", "The topic is being deleted.");
 	else if (to->topic == NULL && cluster_broker_alive(fa->cl, to->broker) != KNOW_PRESENT)
@@ -77,6 +103,7 @@ static void select_leftover(
 {
 	struct throttles all = throttles_of(fa->cl);
 	struct ids recent = { NULL, 0 }, needed = { NULL, 0 };
+	const char *advice = advice_to_wait(fa, &all, cm->text);
 
 	for (size_t i = 0; i < all.n; i++) { /* the rates come before the lists */
 		const struct throttle *to = &all.v[i];
@@ -84,15 +111,15 @@ static void select_leftover(
 
 		/* Our own requests change the brokers' configs, too. */
 		if (to->use == THROTTLE_LEFT && br != NULL && !cm->is_partly_sent &&
-			is_recent(fa, br->config_changed))
+			time_to_wait(fa, to) > 0)
 			ids_add(&recent, br->id);
 		if (to->use == THROTTLE_LEFT && to->topic != NULL)
-			add_throttle(cm, fa, to, is_list_needed(fa, to, &recent, &needed));
+			add_throttle(cm, fa, to, is_list_needed(fa, to, &recent, &needed), advice);
 	}
 	for (size_t i = 0; i < all.n; i++)
 		if (all.v[i].use == THROTTLE_LEFT && all.v[i].topic == NULL)
-			add_throttle(
-				cm, fa, &all.v[i], ids_has(needed.v, needed.n, all.v[i].broker));
+			add_throttle(cm, fa, &all.v[i],
+				ids_has(needed.v, needed.n, all.v[i].broker), advice);
 	ids_fini(&recent);
 	ids_fini(&needed);
 	throttles_fini(&all);
@@ -115,10 +142,10 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 static bool is_age_unconfirmed(const struct command_facts *fa, const struct topic *tp)
 {
 	if (!behaviour_of(fa->cl)->knows_times)
-		return tp->config_changed.ms == 0 && fa->po->leftover_minutes > 0;
+		return false;
 	return tp->changed.ms <= tp->config_changed.ms &&
 		!cluster_confirms_age(
-			fa->cl, tp->config_changed, (dur_ms)fa->po->leftover_minutes * 60000);
+			fa->cl, tp->config_changed, (dur_ms)fa->po->leftover_minutes * MINUTE_MS);
 }
 
 static void check_ages(struct check *ck)
@@ -128,13 +155,6 @@ static void check_ages(struct check *ck)
 
 		if (tp == NULL || !is_age_unconfirmed(ck->fa, tp))
 			continue;
-		if (!behaviour_of(ck->cl)->knows_times) {
-			check_warn(ck, "age-unconfirmed",
-				"Brokers don't report when a throttle was set. If a tool has just "
-				"set these throttles, its moves will run at full speed. To see a "
-				"colleague's runs, use the same --runs-dir.");
-			return;
-		}
 		check_warn(ck, "age-unconfirmed",
 			"A list of %s was set at %s by ZooKeeper's clock, and no move has "
 			"followed. "
