@@ -158,7 +158,7 @@ completion/kafops.fish: man/completion$(EXEEXT)
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = NEWS doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
-	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/production.md doc/rescue.md doc/disks.md doc/runs.md doc/speed.md doc/without-zookeeper.md \
+	doc/connecting.md doc/everyday.md doc/groups.md doc/harm.md doc/install.md doc/monitoring.md doc/production.md doc/rescue.md doc/disks.md doc/runs.md doc/speed.md doc/without-zookeeper.md \
 	doc/brokers.md doc/events.md doc/stuck-moves.md doc/topics.md \
 	doc/tutorial.md doc/tutorial-deletion.svg doc/tutorial-fault.svg doc/tutorial-plan.svg
 noinst_PROGRAMS += man/docgen

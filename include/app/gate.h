@@ -8,12 +8,13 @@
  *   gate_outcome  -> DONE, after the outcome of the last request is in the journal
  *
  * The check runs once, and again only if the facts have changed. One request is sent at a time.
- * The items of each later request are checked again. Sending stops after an unknown
- * outcome, after a refusal that would apply to the rest, or if the journal can't be written.
- * A command with is_per_broker continues with the next broker in the first two cases.
- * With waits_for_quota, items that the controller's quota refuses become pending again under the
- * same intent. They are checked and sent again after the time that the controller asks for.
- * Refusals are journaled, too. The gate waits for the disk, never for the network.
+ * A harm without consent refuses the change, or leaves out its item (command_ops.is_separable).
+ * The items of each later request are checked again, also for new harms. Sending stops after an
+ * unknown outcome, after a refusal that would apply to the rest, or if the journal can't be
+ * written. A command with is_per_broker continues with the next broker in the first two cases. With
+ * waits_for_quota, items that the controller's quota refuses become pending again under the same
+ * intent. They are checked and sent again after the time that the controller asks for. Refusals are
+ * journaled, too. The gate waits for the disk, never for the network.
  */
 #ifndef APP_GATE_H
 #define APP_GATE_H
@@ -46,6 +47,8 @@ struct gate_options {
 	uint64_t seed;         /* random, so that two programs never make the same id */
 	/* Optional; asked before each request. False stops the change. */
 	bool (*may_send)(void *ctx, struct err *err);
+	/* Optional; asked with each turn before a later request, until its facts are recent. */
+	bool (*has_read)(void *ctx, const struct command *next);
 	/* Optional; called right before each request is sent. */
 	void (*will_send)(void *ctx, const struct request *rq);
 };
@@ -76,6 +79,8 @@ enum gate_verdict {
 /* Call with each turn. Checks again if `ch` concerns the command; NULL: anything may differ. */
 enum gate_verdict gate_update(struct gate *g, const struct changes *ch);
 enum gate_verdict gate_accept(struct gate *g);
+/* The operator has typed the answer with change.findings on the screen. */
+void gate_confirm_harms(struct gate *g);
 /* Only the exact words of change.findings.words confirm. NULL stands for nothing typed. */
 enum gate_verdict gate_confirm(struct gate *g, const char *answer, const char *cluster);
 /* False: the outcome belongs to no request, and is ignored. */

@@ -110,6 +110,7 @@ struct options {
 	int64_t start_offset;
 	/* plans */
 	struct plan_settings plan;
+	char *accept_text;            /* owns plan.accept */
 	struct dir_size *dir_sizes;   /* owns plan.sizes */
 	const char *goal_arg;         /* of the goal's option */
 	const char *factor;           /* a goal, or a limit of --drain */

@@ -58,6 +58,7 @@ struct batch_job {
 	json_t *warnings;                  /* array of strings */
 	json_t *notes;                     /* the same: said to people besides, in no envelope */
 	char *closing;                     /* printable lines that end a table's output, after the warnings; may be NULL */
+	size_t n_printed;                  /* warnings that are on standard error already */
 	size_t n_warned;                   /* some may be counted only */
 	bool has_match;                    /* a topic whose name matches the pattern was met, whatever the filters say of it */
 	bool is_undecided;                 /* a filter asked for could not be decided for something */
@@ -128,6 +129,8 @@ void batch_note(struct batch_job *job, const char *fmt, ...) __attribute__((form
 const char *batch_connection(const struct batch_job *job);
 /* Prints "kafops: TEXT" on standard error at once. */
 void batch_say(const char *text);
+/* Prints the warnings so far at once, instead of after the result. */
+void batch_say_warnings(struct batch_job *job);
 void batch_job_end(struct batch_job *job);
 /* A warning, and the command has failed (exit status 1). */
 void batch_fail(struct batch_job *job, const char *text);

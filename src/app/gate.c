@@ -269,7 +269,7 @@ static void restart(struct gate *g)
 		cg->read_only = g->opt.journal_obstacle(g->opt.ctx);
 	cg->stopped = NULL;
 	g->from = g->to = 0;
-	g->was_sent = false;
+	g->was_sent = g->awaits_facts = false;
 	command_set_aside(cg->cm);
 	recall(g, &fa, NULL);
 	findings_fini(&cg->findings);
@@ -357,6 +357,7 @@ static enum gate_verdict pass(struct gate *g, enum change_step step)
 	struct err err = { 0 };
 
 	cg->n_repeated = 0;
+	cg->lacks_consent = false;
 	if (cg->step != step) {
 		cg->refused = "This confirmation has expired. Start again.";
 		return GATE_REFUSED;
@@ -394,6 +395,38 @@ enum gate_verdict gate_accept(struct gate *g)
 	return GATE_OK;
 }
 
+void gate_confirm_harms(struct gate *g)
+{
+	command_confirm_harms(g->change.cm, &g->change.findings);
+}
+
+/* Without consent, only a separable command is sent, and only if it has a harmless item. */
+static bool is_stopped_by_harm(const struct change *cg)
+{
+	const struct findings *fs = &cg->findings;
+	size_t n_held = 0;
+
+	if (harms_is_empty(&fs->refused))
+		return false;
+	if (!cg->cm->ops->is_separable)
+		return true;
+	for (size_t i = 0; i < fs->n; i++)
+		n_held += fs->v[i].skips;
+	for (size_t i = 0; i < cg->cm->n_items; i++)
+		n_held += findings_first_stop(fs, cg->cm->items[i].name) != NULL;
+	return n_held == cg->cm->n_items;
+}
+
+static enum gate_verdict refuse_harm(struct gate *g)
+{
+	const struct finding *fi = findings_first_stop(&g->change.findings, NULL);
+
+	g->change.lacks_consent = true;
+	return refuse(g,
+		arena_printf(g->change.cm->text, "Not accepted: %.249s: %.*s", fi->topic,
+			REFUSAL_MAX, fi->text));
+}
+
 /* The intent is on the disk before anything leaves. */
 static enum gate_verdict start_sending(struct gate *g)
 {
@@ -401,11 +434,15 @@ static enum gate_verdict start_sending(struct gate *g)
 	struct err err = { 0 };
 	const char *why;
 
-	for (size_t i = 0; i < cg->findings.n; i++)
-		if (cg->findings.v[i].skips)
-			command_leave_out(cg->findings.v[i].item, ITEM_NOT_NEEDED,
-				cg->findings.v[i].kind,
-				arena_strdup(cg->cm->text, cg->findings.v[i].text));
+	if (is_stopped_by_harm(cg))
+		return refuse_harm(g);
+	for (size_t i = 0; i < cg->findings.n; i++) {
+		const struct finding *fi = &cg->findings.v[i];
+
+		if (fi->skips || fi->stops)
+			command_leave_out(fi->item, fi->stops ? ITEM_EXCLUDED : ITEM_NOT_NEEDED,
+				fi->kind, arena_strdup(cg->cm->text, fi->text));
+	}
 	command_set_aside(cg->cm);
 	if (!gate_journal(g, RECORD_INTENT, BROKER_NONE, &err)) {
 		restart(g);

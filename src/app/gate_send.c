@@ -76,7 +76,7 @@ static void stop(struct gate *g, const char *why)
 void gate_stop_because(struct gate *g, const char *why)
 {
 	stop(g, why);
-	if (change_awaits_quota(&g->change)) /* no answer will end the change */
+	if (change_awaits_quota(&g->change) || g->awaits_facts) /* no answer will end the change */
 		gate_look(g);
 }
 
@@ -148,7 +148,7 @@ static void check_group(struct gate *g, const struct command *group, const struc
 	for (size_t i = 0; i < fs.n; i++) {
 		const struct finding *fi = &fs.v[i];
 
-		if (fi->item != NULL && (fi->severity == SEVERITY_ERROR || fi->skips))
+		if (fi->item != NULL && (fi->severity == SEVERITY_ERROR || fi->skips || fi->stops))
 			hold_back(g, fi->item, fi->text);
 		else if (fi->severity == SEVERITY_ERROR && !str_same(fi->kind, "nothing"))
 			stop(g, fi->text);
@@ -206,9 +206,16 @@ void gate_send_next(struct gate *g)
 		cg->retry_at = (wall_ms){ 0 };
 		g->to = g->from;
 	}
+	g->awaits_facts = false;
 	while (cg->stopped == NULL && g->to < cg->cm->n_items) {
 		struct command group = next_group(g, &fa);
 
+		g->awaits_facts =
+			g->was_sent && g->opt.has_read && !g->opt.has_read(g->opt.ctx, &group);
+		if (g->awaits_facts) {
+			g->to = g->from;
+			return;
+		}
 		if (g->was_sent)
 			check_group(g, &group, &fa);
 		if (cg->stopped == NULL && send_group(g, &group, &fa))
@@ -256,7 +263,8 @@ void gate_look(struct gate *g)
 {
 	if (!settle_lost(g, false) || must_wait(g))
 		return;
-	journal_outcomes(g, BROKER_NONE);
+	if (!g->awaits_facts)
+		journal_outcomes(g, BROKER_NONE);
 	gate_send_next(g);
 }
 

@@ -216,13 +216,25 @@ bool options_add_dir_size(struct options *opt, const char *value, struct err *er
 	return true;
 }
 
+/* The values add up, so that a printed --accept can be appended to any command. */
 static bool set_accept(struct options *opt, const char *value, struct err *err)
 {
 	struct pattern *pattern = consent_pattern_new(value, err);
+	SCOPED_STRBUF(all);
 
-	opt->plan.accept = pattern ? value : NULL;
+	if (pattern && opt->accept_text) {
+		strbuf_printf(&all, "%s,%s", opt->accept_text, value);
+		pattern_free(&pattern);
+		pattern = consent_pattern_new(all.s, err);
+	} else {
+		strbuf_put(&all, value);
+	}
+	if (!pattern)
+		return false;
 	pattern_free(&pattern);
-	return opt->plan.accept != NULL;
+	mem_free(&opt->accept_text);
+	opt->plan.accept = opt->accept_text = strbuf_take(&all);
+	return true;
 }
 
 static bool set_plan(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -513,7 +525,7 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
 	if ((id == OPT_TOPIC || id == OPT_GROUP) && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice; put a comma between patterns", rows[id].name);
-	if (is_given_once(&rows[id]) && opt->value[id] != NULL)
+	if (is_given_once(&rows[id]) && id != OPT_ACCEPT && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice%s", rows[id].name,
 			str_same(rows[id].arg, "BROKERS") || id == OPT_REPLACE || id == OPT_ADD_CONFIG || id == OPT_DELETE_CONFIG ? "; put a comma between the values" : "");
 	if (id == OPT_UNTIL_TIME) { /* take_until parses it */
@@ -681,6 +693,7 @@ void options_fini(struct options *opt)
 	mem_free(&opt->dir_sizes);
 	route_fini(&opt->route);
 	mem_free(&opt->map_text);
+	mem_free(&opt->accept_text);
 	config_fini(&opt->config);
 	policy_fini(&opt->policy);
 }

@@ -73,7 +73,6 @@ struct answer {
 	char sources[2][ASKED_TEXT_MAX]; /* for the envelope */
 	bool is_made;                /* there are items, or it is known that there are none */
 	struct err no_topic;         /* set: no topic has a name as asked for */
-	size_t n_printed;            /* warnings that are on standard error already */
 	int acted;                   /* the exit status of a command that changes the cluster; -1: it is none */
 };
 
@@ -279,7 +278,7 @@ static void say_warnings(const struct answer *an)
 		say_failed(an);
 	if (opt->output == OUTPUT_JSON)
 		return;
-	for (size_t i = an->n_printed; i < n; i++)
+	for (size_t i = an->job.n_printed; i < n; i++)
 		batch_say(json_string_value(json_array_get(an->job.warnings, i)));
 	for (size_t i = 0; i < json_array_size(an->job.notes); i++)
 		batch_say(json_string_value(json_array_get(an->job.notes, i)));
@@ -694,8 +693,8 @@ int batch_run(const struct options *opt, struct reach *reach)
 	an.job.reach = reach;
 	warn_settings(&an);
 	/* After the change, a warning about a mistyped `protected` line would come too late. */
-	while (opt->execute && an.n_printed < json_array_size(an.job.warnings))
-		batch_say(json_string_value(json_array_get(an.job.warnings, an.n_printed++)));
+	if (opt->execute)
+		batch_say_warnings(&an.job);
 	status = run_command(&an, opt);
 	batch_job_fini(&an.job);
 	return status;

@@ -370,6 +370,12 @@ void batch_say(const char *text)
 	fprintf(stderr, "kafops: %s\n", safe.s);
 }
 
+void batch_say_warnings(struct batch_job *job)
+{
+	while (job->n_printed < json_array_size(job->warnings))
+		batch_say(json_string_value(json_array_get(job->warnings, job->n_printed++)));
+}
+
 const char *batch_connection(const struct batch_job *job)
 {
 	SCOPED_STRBUF(out);

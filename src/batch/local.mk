@@ -24,6 +24,8 @@ libbatch_a_SOURCES = \
 	src/batch/batch.c \
 	src/batch/changes/change.c \
 	src/batch/changes/change.h \
+	src/batch/changes/change_consent.c \
+	src/batch/changes/change_consent.h \
 	src/batch/changes/cmd_add_partitions.c \
 	src/batch/changes/cmd_change.c \
 	src/batch/changes/cmd_configs.c \

@@ -187,6 +187,8 @@ libcore_a_SOURCES = \
 	src/core/change/commands/delete_topics.c \
 	src/core/change/commands/deletion_check.c \
 	src/core/change/commands/deletion_check.h \
+	src/core/change/commands/deletion_use.c \
+	src/core/change/commands/deletion_use.h \
 	src/core/change/commands/elect_leaders.c \
 	src/core/change/commands/mark_topics.c \
 	src/core/change/commands/move_controller.c \
@@ -200,6 +202,8 @@ libcore_a_SOURCES = \
 	src/core/change/commands/set_throttles.c \
 	src/core/change/commands/throttle_move.c \
 	src/core/change/commands/unregister_broker.c \
+	src/core/change/consent.c \
+	src/core/change/consent.h \
 	src/core/change/election_defaults.c \
 	src/core/change/guards.c \
 	src/core/change/guards.h \

@@ -50,6 +50,7 @@ brokers_with "$cluster"
 example disks.md 'kafops dirs' -e '6,$c...'
 answer_at_once # the search for the newest record takes many requests
 example deletion-rules.md "kafops delete --topic 'team12\..*'"
+example harm.md 'kafops delete --topic payments'
 delay_answers
 example reassignment.md 'kafops plan --drain 4 --throttle 50MB --output-file plan.json' \
     -e '5,/^team12.test/c...' -e '/^NOTE/,/^$/c...\n'

@@ -168,7 +168,14 @@ def election(trial):
     words = "elect", "--topic", trial.name
     wait("the new order on each broker", lambda: trial.kafops(*words).confirmation())
     done = trial.kafops(*words, "--operate", "--execute")
-    trial.check("election: it is never refused", done.status == 0, done.text)
+    if done.status == EXIT_REFUSED and not trial.twin:
+        trial.await_retention("refused")
+        trial.check("election: without consent, the reader gets every record",
+                    java("leader", trial.name) == 1 and trial.reader.gets("earliest") == trial.before)
+        done = trial.kafops(*words, *trial.kafops(*words).confirmation())
+    elif not trial.twin:
+        trial.is_protected = True  # so the reader must get every record
+    trial.check("election: it works with the printed options", done.status == 0, done.text)
     wait("the election", lambda: java("leader", trial.name) == trial.target)
     trial.judge(done)
 

@@ -48,7 +48,8 @@ class Answer:
 
     def confirmation(self):
         """Returns the options that a preview asks for, or none if there is nothing to confirm."""
-        match = re.search(r"add:? (--operate --execute(?: --expect-\w+ [\w-]+)*)", self.text)
+        match = re.search(r"add:? (--operate --execute(?: --expect-\w+ [\w-]+)*(?: --accept-data-loss)?)",
+                          self.text)
         return match[1].split() if match else []
 
 

@@ -3,8 +3,11 @@
 
 import re
 
-from program import confirm, follow, preview_of
+from program import confirm, follow, kafops, preview_of
 from topic import IS_TIERED, await_retention, hours_ago
+
+CONSENT = "--accept-data-loss"
+EXIT_REFUSED = 3
 
 
 def announced_losses(history, preview):
@@ -33,6 +36,9 @@ class Retention:
         was_running = history.reader.member is not None
         self.preview = preview_of(history, "configs", "--topic", topic.name, "--add-config", setting)
         self.announced = announced_losses(history, self.preview)
+        needs_consent = CONSENT in self.preview.confirmation()
+        if needs_consent:
+            self.refuse(history)
         done = confirm(history, self.preview)
         history.check("retention: the change is offered", done is not self.preview)
         if topic.open:
@@ -43,6 +49,9 @@ class Retention:
         got = history.deliver()
         self.lost, self.missed = due - got.earliest, history.before.latest - got.latest
         self.evidence = f"announced {self.announced}, lost {sorted(self.lost)}, missed {sorted(self.missed)}"
+        if not needs_consent:
+            history.check("retention: without consent, the reader misses no record",
+                          not self.lost and not self.missed, self.evidence)
         history.check("retention: removes no more than announced",
                       len(self.removed) <= self.preview.items[0]["records_removed"], self.removed)
         history.check("retention: earliest misses no more than announced",
@@ -55,6 +64,16 @@ class Retention:
             history.check("retention: gives advice if latest would miss more", commands or should_catch_up)
         if commands:
             self.follow_advice(history, commands, got)
+
+    def refuse(self, history):
+        present = stored(history.topic)
+        options = [word for word in self.preview.confirmation() if word != CONSENT]
+        refused = kafops(history, *self.preview.words, *options)
+        history.check("retention: a loss is refused with its option",
+                      refused.status == EXIT_REFUSED and f"add: {CONSENT}" in refused.text, refused.text)
+        await_retention(f"refused-{history.number}")
+        history.check("retention: without consent, the reader misses no record",
+                      stored(history.topic) == present)
 
     def follow_advice(self, history, commands, unaided):
         follow(history, commands)

@@ -7,7 +7,8 @@
  *   operate_confirm  sends through the gate, and waits until the cluster shows the change
  *
  * The gate gets the session's facts, its write port if it has one, and the user's journal.
- * A confirmed deletion waits for the appraisal only if a topic has no rate.
+ * A confirmed deletion waits for the appraisal only if a topic has no rate. It reads the use of its
+ * topics again before each request.
  */
 #ifndef APP_SESSION_OPERATE_H
 #define APP_SESSION_OPERATE_H
@@ -29,9 +30,11 @@ struct change_order {
 	void *ctx;
 	const char *key;    /* as in struct command */
 	dur_ms timeout;     /* of a round; 0: none */
-	dur_ms appraise_ms; /* the limit of an appraisal; 0: there is none */
+	dur_ms appraise_ms; /* the limit of a deletion's appraisal */
 	mono_ms asked;      /* the time of the key; {0}: the session began with this order */
 	bool is_confirmed;  /* the answers are given already, so no time passes after the check */
+	struct consent
+		consent; /* with `is_confirmed`; else operate_confirm accepts what is shown */
 };
 
 enum flow_step {
@@ -51,6 +54,7 @@ struct change_read {
 	uint32_t round;
 	int n_retries;
 	mono_ms deadline; /* of the step */
+	bool is_optional; /* it is done at the deadline */
 };
 
 /* The owner sets `ds`, and may use the fields up to `has_news`. */
@@ -127,6 +131,8 @@ void operate_confirm(struct operate *op);
 void operate_stop_waiting(struct operate *op);
 /* Call with each turn, and once a second. Returns what gate_update says of the open change. */
 enum gate_verdict operate_update(struct operate *op, const struct changes *ch);
+/* For gate_options.has_read. */
+bool operate_has_read(void *ctx, const struct command *next);
 bool operate_is_appraising(const struct operate *op);
 
 /* Afterwards the step is FLOW_CHECKED, or FLOW_IDLE after a failure. */

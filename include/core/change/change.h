@@ -23,6 +23,7 @@ struct change {
 	bool offers_fallback;     /* the check fails, and that of cm->ops->fallback passes */
 	const char *refused;      /* why the gate refused the last step; NULL: it didn't */
 	size_t n_repeated;        /* bytes at its start that repeat an error of the whole command */
+	bool lacks_consent;       /* that refusal is for a harm */
 	const char *stopped;      /* why no more requests are sent; NULL: not stopped */
 	wall_ms retry_at;         /* the end of a wait for the controller's quota; {0}: no wait */
 	uint64_t id;              /* of the intent or the refusal in the journal; 0: none */

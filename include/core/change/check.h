@@ -22,6 +22,8 @@ struct finding *check_say(struct check *ck, enum severity sv, const char *kind, 
 #define check_error(ck, ...) check_say(ck, SEVERITY_ERROR, __VA_ARGS__)
 #define check_warn(ck, ...) check_say(ck, SEVERITY_WARNING, __VA_ARGS__)
 #define check_info(ck, ...) check_say(ck, SEVERITY_INFO, __VA_ARGS__)
+/* Adds a warning that ck->item harms its topic. command_check decides whether that stops it. */
+struct finding *check_harm(struct check *ck, enum harm harm, const char *kind, const char *text);
 
 /*
  * Calls `fn` for each item that the guards let pass, with its topic or NULL.

@@ -10,6 +10,7 @@
 #include "core/change/request.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/severity.h"
+#include "core/harm/harm.h"
 
 struct arena;
 struct check;
@@ -99,12 +100,17 @@ struct finding {
 	struct command_item *item; /* valid until command_set_aside; NULL: none */
 	bool skips;                /* the item isn't sent, but the others are */
 	bool is_volatile;          /* the text changes by itself, so the digest ignores it */
+	enum harm harm;            /* that the item would do; see check_harm */
+	const char *harmed;        /* the name of that harm */
+	bool may_pass;             /* the next commits of running groups may end that harm */
+	bool stops;                /* the command has no consent for that harm */
 	uint64_t digest;
 };
 
 /* Warnings are shown by harm, in this order. */
 enum warning_rank {
 	WARNS_OF_WRITES,
+	WARNS_OF_HARM,  /* any other that needs consent */
 	WARNS_OF_STATE, /* that a program stores in the topic */
 	WARNS_OF_UNKNOWN_WRITES,
 	WARNS_OF_READERS,
@@ -112,7 +118,7 @@ enum warning_rank {
 	WARNING_RANKS
 };
 enum warning_rank finding_rank(const struct finding *fi);
-/* The finding warns that a program uses the topic, for writes or for its state. */
+/* The finding warns of a harm, or that a program uses the topic for its state. */
 bool finding_shows_use(const struct finding *fi);
 
 struct command_ops {
@@ -131,9 +137,11 @@ struct command_ops {
 	bool needs_order;   /* no request follows one in which an item failed */
 	bool is_per_broker; /* a broker that refuses or doesn't answer doesn't stop the others */
 	bool is_local;      /* the broker executes it without the controller */
+	bool is_separable;  /* a harm stops only its own item, and the others are sent */
 	bool can_deselect;  /* the operator may leave out single items; needs check_items */
 	bool is_cure;       /* it can end harm, so it never waits for newer partitions */
 	bool reads_again;   /* a new round comes right before the request */
+	bool watches_use;   /* the same before each request, but a late round doesn't stop it */
 	/* The check needs the configs of tiered topics. EFFECT_DELETES implies this. */
 	bool erases_remote_data;
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
@@ -223,6 +231,8 @@ struct command {
 	const char *note;           /* for its page; static or in `text`; NULL: none */
 	const char *run;            /* the id of the run that sends it; borrowed; NULL: none */
 	struct request_lease lease; /* of that run */
+	struct consent consent;     /* from the options, or with `confirmed` */
+	struct harms confirmed;     /* in the console */
 };
 
 struct command *command_new(const struct command_ops *ops);
@@ -254,8 +264,6 @@ size_t command_group(const struct command *cm, const struct policy *po);
 /* command_needs.c. What the guards, the items and the command's `needs` read in this phase. */
 void command_needs(const struct command *cm, const struct command_facts *fa,
 	enum command_phase phase, struct need_list *list);
-/* For a deletion without an appraisal: what shows the programs that own its topics. */
-void command_need_owners(const struct command *cm, struct need_list *list);
 /* Adds `need` for the topics of the items. */
 void command_need_topics(const struct command *cm, struct need need, struct need_list *list);
 
@@ -292,20 +300,28 @@ struct findings {
 	size_t n, cap, n_errors, n_warnings;
 	struct command_words words;
 	struct reset_advice resets;
-	bool awaits_writes; /* a topic has no rate, and the appraisal of writes is pending */
-	uint64_t digest;    /* differs if the items or the findings differ */
-	struct arena *text; /* owns all strings */
+	struct harms harms;   /* of all findings */
+	struct harms refused; /* those without consent */
+	bool awaits_writes;   /* a topic has no rate, and the appraisal of writes is pending */
+	uint64_t digest;      /* differs if the items or the findings differ */
+	struct arena *text;   /* owns all strings */
 };
 
 struct findings command_check(const struct command *cm, const struct command_facts *fa);
 /* An error for each excluded item, and an info for each other left-out item with a text. */
 struct findings command_left_out(const struct command *cm);
 void findings_fini(struct findings *fs);
+/* The operator has confirmed the command with these findings on the screen. */
+void command_confirm_harms(struct command *cm, struct findings *shown);
+/* There are harms without consent, and each of them may pass. */
+bool findings_await_commits(const struct findings *fs);
+/* The first finding whose harm stops the item with this name, or with NULL any item. */
+const struct finding *findings_first_stop(const struct findings *fs, const char *name);
 const struct finding *findings_find(const struct findings *fs, const char *kind, const char *topic);
 /* The findings of one severity about the item `name`, or with NULL about the whole command. */
 const struct finding *findings_about(
 	const struct findings *fs, enum severity sv, const char *name, size_t *n);
-/* `now` warns of a topic, or of the command, in a kind that `before` doesn't. */
+/* `now` warns of a topic, or of the command, in a kind or of a harm that `before` doesn't. */
 bool findings_add_warning(const struct findings *before, const struct findings *now);
 /* What changed between two checks, one line each. False: nothing that matters. */
 bool findings_differ(const struct findings *before, const struct findings *now, struct strbuf *out);

@@ -89,6 +89,7 @@ struct command_item {
 	int64_t size_bytes;                /* -1: unknown */
 	double bytes_per_s, records_per_s; /* at the last check of a deletion; -1: unknown */
 	struct newest_record newest;       /* at that check */
+	int64_t *first_ends;               /* of its logs, at the first reading; -1: unknown */
 	bool has_rates;                    /* that check has set the rates */
 	bool size_is_whole;
 	bool by_hand; /* selected alone or by its exact name, not by a pattern */

@@ -36,7 +36,11 @@ void appraise_writes(struct appraisal *ap, const struct cluster *cl, const struc
 	uint32_t first_round, wall_ms first_seen);
 /* The last round had NEED_NEWEST_RECORDS. Otherwise only empty topics are known. */
 void appraise_newest(struct appraisal *ap, const struct cluster *cl, const struct strset *topics);
-/* The end of some partition is known. Otherwise a second sample can't show a write. */
-bool has_any_end(const struct cluster *cl, const struct strset *topics);
+/* Some partition is known to end at this offset or later. */
+bool has_end_from(const struct cluster *cl, const struct strset *topics, int64_t offset);
+/* A topic has a record from `recent` on, which the last round searched for, but hasn't grown yet.
+ */
+bool may_still_grow(
+	const struct cluster *cl, const struct strset *topics, wall_ms recent, wall_ms first_seen);
 
 #endif

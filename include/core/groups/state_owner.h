@@ -21,8 +21,6 @@ struct state_owner {
 struct state_owner state_owner_of(
 	const struct cluster *cl, const struct topic *tp, struct arena *ar);
 /* The groups and the config are worth reading, because they can show an owner of this topic. */
-bool name_suggests_state(const char *topic);
-/* The same, but also for a topic whose config alone can show an owner. */
 bool topic_may_have_owner(const struct cluster *cl, const struct topic *tp);
 /* KNOW_UNKNOWN: the topic's config isn't read. */
 enum know topic_compaction(const struct cluster *cl, const struct topic *tp);

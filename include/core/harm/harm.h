@@ -33,6 +33,9 @@ enum harm {
 enum { UNCHECKED_VALUES = 5 };
 extern const char *const unchecked_values[UNCHECKED_VALUES];
 
+/* The pattern of --accept can match a listener's name after this. No topic's name has a colon. */
+#define LISTENER_PREFIX "listener:"
+
 /* A printed --accept lists at most this many names. */
 enum { HARM_NAMES_LISTED = 20 };
 
@@ -52,6 +55,8 @@ void harms_fini(struct harms *hs);
  * many names, so --accept has the placeholder PATTERN, and the caller must say how to list them.
  */
 bool harms_put_options(const struct harms *hs, struct strbuf *out);
+
+const char *harm_name(enum harm harm); /* for scripts: "outage" */
 
 /* What the operator has accepted. It borrows its members. A cleared struct accepts nothing. */
 struct consent {

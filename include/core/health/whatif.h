@@ -13,9 +13,6 @@ struct problems;
 /* Kafka's name for the log of the controllers. The effects on the quorum have it as their topic. */
 #define QUORUM_TOPIC "__cluster_metadata"
 
-/* The pattern of --accept can match a listener's name after this. No topic's name has a colon. */
-#define LISTENER_PREFIX "listener:"
-
 enum stop_verdict { STOP_SAFE, STOP_WAIT, STOP_NEVER, STOP_UNKNOWN };
 
 /* The worst comes first. */

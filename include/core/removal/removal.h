@@ -28,6 +28,8 @@ struct reader_loss {
 	/* Partitions whose start can pass the commit, and those without a commit inside the log. */
 	struct ids passed, outside;
 	bool has_members;
+	bool has_unread;  /* else it can miss only records that aren't written yet */
+	bool may_keep_up; /* it runs, and only new records are unread; its next commit will tell */
 };
 
 /* What retention or compaction can remove from a topic by the broker's next check. */

@@ -35,20 +35,21 @@ static void on_appraisal(void *ctx, const struct appraisal *ap)
 	op->has_news = true;
 }
 
-static void begin_appraisal(struct operate *op, const struct command *cm, dur_ms limit)
+static void begin_appraisal(struct operate *op, const struct command *cm)
 {
 	bool deletes = cm->ops->effect == EFFECT_DELETES && cm->n_items > 0;
+	dur_ms limit = op->order.appraise_ms;
 	struct err err = { 0 };
 
 	operate_end_appraisal(op);
-	if (limit == 0 || !deletes || !session_can_inquire(op->ss))
+	if (!deletes || !session_can_inquire(op->ss))
 		return;
 	op->ap = (struct appraisal){
 		.writes_pending = true, .groups_pending = true, .newest_pending = true
 	};
 	op->ap_begun = session_mono(op->ss);
 	op->ap_limit = limit;
-	if (!session_inquire(op->ss, cm, on_appraisal, op, &err))
+	if (!session_inquire(op->ss, cm, op->order.is_confirmed, on_appraisal, op, &err))
 		appraisal_give_up(&op->ap, err.text);
 }
 
@@ -63,11 +64,18 @@ static void update_appraisal(struct operate *op)
 
 	if (!change_is_open(op->change))
 		operate_end_appraisal(op);
-	if (!operate_is_appraising(op) ||
-		mono_since(session_mono(op->ss), op->ap_begun) < op->ap_limit)
+	if (!operate_is_appraising(op))
+		return;
+	/* A short --timeout must not end the watch for writes that protects a topic. */
+	bool is_watching = op->order.is_confirmed && !op->ap.groups_pending;
+	dur_ms allowed = op->ap_limit + (is_watching ? APPRAISAL_APART_S * 1000 : 0);
+	bool is_too_short =
+		op->ap_limit < (APPRAISAL_APART_S + 2) * 1000; /* with time to connect */
+
+	if (mono_since(session_mono(op->ss), op->ap_begun) < allowed)
 		return;
 	units_limit(limit, op->ap_limit);
-	if (op->ap_limit < (APPRAISAL_APART_S + 2) * 1000) /* with time to connect */
+	if (is_too_short && !op->order.is_confirmed)
 		str_printf(why, sizeof(why),
 			"--timeout %s is too short. The check for writes takes %d s, "
 			"so use --timeout 15s or more",
@@ -103,12 +111,12 @@ static unsigned declare(struct operate *op, const struct command *cm, enum comma
 {
 	struct command_facts fa = operate_facts(op);
 	struct need_list needs = { 0 };
-	bool lacks_appraisal = cm->ops->effect == EFFECT_DELETES && op->order.appraise_ms == 0;
+	bool is_confirmed_deletion = cm->ops->effect == EFFECT_DELETES && op->order.is_confirmed;
 	unsigned facts = 0;
 
 	command_needs(cm, &fa, phase, &needs);
-	if (phase == PHASE_SELECT && lacks_appraisal)
-		command_need_owners(cm, &needs);
+	if (phase == PHASE_SELECT && is_confirmed_deletion) /* for the journal */
+		command_need_topics(cm, (struct need){ .facts = NEED_OVERRIDES }, &needs);
 	if (needs_evidence(op, cm))
 		need_add(&needs,
 			(struct need){ .facts = NEED_RECENT, .metadata_from = op->order.asked });
@@ -171,9 +179,11 @@ static void await_round(struct operate *op)
 	bool is_loading = session_cluster(op->ss)->traffic->is_loading;
 
 	if (!has_round(op)) {
-		if (op->order.timeout > 0 && has_passed(op, read->deadline))
+		if (read->is_optional && has_passed(op, read->deadline))
+			read->step = READ_DONE;
+		else if (op->order.timeout > 0 && has_passed(op, read->deadline))
 			read->step = READ_LATE;
-	} else if (is_loading && read->n_retries < LOADING_RETRIES) {
+	} else if (is_loading && !read->is_optional && read->n_retries < LOADING_RETRIES) {
 		read->n_retries++;
 		request_round(op, LOADING_RETRY_MS);
 	} else {
@@ -195,6 +205,25 @@ static bool advance_read(struct operate *op)
 	if (read->step == READ_PAST && (!awaits_past || has_passed(op, read->deadline)))
 		read->step = READ_DONE;
 	return read->step == READ_DONE || read->step == READ_LATE;
+}
+
+/* For command_ops.watches_use. */
+static void begin_watch(struct operate *op, const struct command *cm)
+{
+	begin_read(op, cm, PHASE_SEND);
+	op->read.is_optional = true;
+	op->read.deadline = deadline_in(op, DETAILS_MS);
+}
+
+bool operate_has_read(void *ctx, const struct command *next)
+{
+	struct operate *op = ctx;
+
+	if (!next->ops->watches_use)
+		return true;
+	if (op->read.step == READ_DONE || op->read.step == READ_LATE)
+		begin_watch(op, next);
+	return advance_read(op);
 }
 
 /* ---- from the order to the check ---- */
@@ -219,7 +248,8 @@ static void check(struct operate *op)
 
 	op->order.cm = NULL;
 	cm->key = op->order.key;
-	begin_appraisal(op, cm, op->order.appraise_ms);
+	cm->consent = op->order.consent;
+	begin_appraisal(op, cm);
 	gate_begin(op->gate, cm);
 	enter(op, FLOW_CHECKED);
 }
@@ -315,48 +345,50 @@ static void send_confirmed(struct operate *op)
 	enter(op, FLOW_SENDING);
 }
 
-static void send_after_read(struct operate *op)
+/* The operator has answered without knowing of a new warning or harm. */
+static bool is_answer_outdated(const struct operate *op, enum gate_verdict news)
 {
-	if (op->change->step == CHANGE_CONFIRMING && !advance_read(op))
-		return;
-	if (op->change->step == CHANGE_CONFIRMING && !operate_is_late(op)) {
-		send_confirmed(op);
-		return;
-	}
-	op->verdict = GATE_CHANGED;
+	const struct findings *fs = &op->change->findings;
+
+	if (op->order.is_confirmed)
+		return false;
+	return (news == GATE_WARNED && fs->words.answer) || !harms_is_empty(&fs->refused);
+}
+
+static void withhold(struct operate *op, enum gate_verdict verdict)
+{
+	op->verdict = verdict;
 	enter(op, FLOW_CHECKED);
 }
 
-/* The operator has answered without knowing of these writes, or of a new warning. */
 static void send_after_wait(struct operate *op, enum gate_verdict news)
 {
-	bool has_new_warning = news == GATE_WARNED && op->change->findings.words.answer;
-	bool has_new_writes = op->ap.n_active > 0 && !op->awaits_evidence;
-
-	if (op->change->step != CHANGE_CONFIRMING) {
-		op->verdict = GATE_CHANGED;
-		enter(op, FLOW_CHECKED);
-	} else if (has_new_warning || has_new_writes) {
-		op->verdict = GATE_WARNED;
-		enter(op, FLOW_CHECKED);
-	} else if (!op->change->findings.awaits_writes) {
+	if (op->change->step != CHANGE_CONFIRMING)
+		withhold(op, GATE_CHANGED);
+	else if (is_answer_outdated(op, news))
+		withhold(op, GATE_WARNED);
+	else if (op->change->findings.awaits_writes || !advance_read(op))
+		return;
+	else if (operate_is_late(op))
+		withhold(op, GATE_CHANGED);
+	else
 		send_confirmed(op);
-	}
 }
 
 void operate_confirm(struct operate *op)
 {
-	if (op->change->findings.awaits_writes) {
-		enter(op, FLOW_CONFIRMED);
-		return;
-	}
-	if (!op->change->cm->ops->reads_again || op->order.is_confirmed) {
-		send_confirmed(op);
-		return;
-	}
-	begin_read(op, op->change->cm, PHASE_CHECK);
+	const struct command *cm = op->change->cm;
+	bool is_read_anyway = op->order.is_confirmed || op->change->findings.awaits_writes;
+
+	op->read.step = READ_DONE;
+	if (!op->order.is_confirmed)
+		gate_confirm_harms(op->gate);
+	if (cm->ops->reads_again && !is_read_anyway)
+		begin_read(op, cm, PHASE_CHECK);
+	if (cm->ops->watches_use && !is_read_anyway)
+		begin_watch(op, cm);
 	enter(op, FLOW_CONFIRMED);
-	send_after_read(op);
+	send_after_wait(op, GATE_OK);
 }
 
 static size_t count_unconfirmed(const struct operate *op)
@@ -425,9 +457,7 @@ enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
 	operate_drive_rescue(op);
 	enum gate_verdict news = gate_update(op->gate, ch);
 
-	if (op->step == FLOW_CONFIRMED && op->change->cm->ops->reads_again)
-		send_after_read(op);
-	else if (op->step == FLOW_CONFIRMED)
+	if (op->step == FLOW_CONFIRMED)
 		send_after_wait(op, news);
 	if (op->step == FLOW_CHECKED && !change_is_open(op->change))
 		end(op);

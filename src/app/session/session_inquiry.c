@@ -2,6 +2,7 @@
 /*
  * Appraises topics before their deletion. The first and the last round show readers and writes.
  * The time between these rounds is free, so another round searches for the newest records.
+ * A brief appraisal has a round each second instead, until no topic has a new record.
  */
 #include "base/mem.h"
 #include "core/change/address_map.h"
@@ -16,6 +17,9 @@ enum {
 	SEARCH_BEGINS_BY_MS = APPRAISAL_APART_S * 1000 - 2000,
 	SEARCH_ENDS_BY_MS = APPRAISAL_APART_S * 1000 - 500
 };
+
+/* A producer can date its records in the past, so a log with records gets a second reading. */
+enum { BRIEF_EVERY_MS = 1000 };
 
 bool session_can_inquire(const struct session *ss)
 {
@@ -82,7 +86,17 @@ static void need_topics(struct session *ss, struct need need)
 	session_need(ss, in, need);
 }
 
-bool session_inquire(struct session *ss, const struct command *cm,
+/* A brief appraisal also searches for the records of the last APPRAISAL_APART_S. */
+static void need_ends(struct session *ss, unsigned facts, dur_ms after)
+{
+	struct inquiry *in = &ss->live.inquiry;
+
+	if (in->is_brief)
+		in->recent.ms = session_now(ss).ms + after - (dur_ms)APPRAISAL_APART_S * 1000;
+	need_topics(ss, (struct need){ .facts = NEED_OFFSETS | facts, .time = in->recent });
+}
+
+bool session_inquire(struct session *ss, const struct command *cm, bool is_brief,
 	void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)
 {
 	struct inquiry *in = &ss->live.inquiry;
@@ -93,10 +107,11 @@ bool session_inquire(struct session *ss, const struct command *cm,
 	if (ss->live.n_bootstrap == 0 && live_why_no_brokers(ss))
 		return err_set(err, ERR_NOT_FOUND, "%s", live_why_no_brokers(ss));
 	*in = (struct inquiry){ in->id + 1, fn, ctx, .first_round = session_refresh_groups(ss, 0),
-		.ap = { .writes_pending = true, .groups_pending = true, .newest_pending = true } };
+		.is_brief = is_brief,
+		.ap = { .writes_pending = true, .groups_pending = true, .newest_pending = !is_brief } };
 	choose_topics(&in->topics, session_cluster(ss), cm);
 	need_rights(ss, cm);
-	need_topics(ss, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY | NEED_ZOOKEEPER_GROUPS | NEED_OFFSETS });
+	need_ends(ss, NEED_LAG | NEED_VISIBILITY | NEED_ZOOKEEPER_GROUPS, 0);
 	kclient_recheck_map(ss->live.kafka);
 	return true;
 }
@@ -115,20 +130,39 @@ static bool begin_search(struct session *ss)
 	return true;
 }
 
+/* Whether another round can show a write that the rounds so far haven't shown. */
+static bool needs_another_round(const struct session *ss)
+{
+	const struct cluster *cl = session_cluster(ss);
+	const struct inquiry *in = &ss->live.inquiry;
+
+	if (ss->live.rounds.topics_begun.ms >= in->ap.writes_again.ms)
+		return false;
+	if (!in->is_brief)
+		return has_end_from(cl, &in->topics, 0);
+	if (session_now(ss).ms < in->first_seen.ms + BRIEF_EVERY_MS)
+		return has_end_from(cl, &in->topics, 1);
+	return may_still_grow(cl, &in->topics, in->recent, in->first_seen);
+}
+
 static void await_writes(struct session *ss)
 {
 	const struct cluster *cl = session_cluster(ss);
 	struct inquiry *in = &ss->live.inquiry;
-	bool is_last_round = ss->live.rounds.topics_begun.ms >= in->ap.writes_again.ms;
+	mono_ms *next = &ss->live.rounds.topics_requested;
 
 	if (in->ap.newest_pending) {
 		appraise_newest(&in->ap, cl, &in->topics);
-		need_topics(ss, (struct need){ .facts = NEED_OFFSETS });
+		need_ends(ss, 0, 0);
 	}
-	if (is_last_round || !has_any_end(cl, &in->topics))
+	if (!needs_another_round(ss)) {
 		appraise_writes(&in->ap, cl, &in->topics, in->first_round, in->first_seen);
-	else
-		ss->live.rounds.topics_requested = in->ap.writes_again;
+	} else if (in->is_brief) {
+		*next = mono_earliest(in->ap.writes_again, (mono_ms){ clock_mono().ms + BRIEF_EVERY_MS });
+		need_ends(ss, 0, mono_since(*next, clock_mono()));
+	} else {
+		*next = in->ap.writes_again;
+	}
 }
 
 void inquiry_take_round(struct session *ss)
@@ -145,7 +179,7 @@ void inquiry_take_round(struct session *ss)
 		in->ap.writes_again.ms =
 			ss->live.rounds.begun.ms + (dur_ms)APPRAISAL_APART_S * 1000;
 		appraise_readers(&in->ap, cl, &in->topics);
-		is_searching = has_any_end(cl, &in->topics) && begin_search(ss);
+		is_searching = !in->is_brief && has_end_from(cl, &in->topics, 0) && begin_search(ss);
 	}
 	if (!is_searching)
 		await_writes(ss);

@@ -43,6 +43,8 @@ struct inquiry {
 	struct strset topics;
 	uint32_t first_round;
 	wall_ms first_seen;
+	bool is_brief;
+	wall_ms recent;          /* with `is_brief`: the time that the last round has searched for */
 	struct appraisal ap;
 };
 

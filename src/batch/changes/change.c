@@ -9,11 +9,13 @@
 #include "app/exit.h"
 #include "base/mem.h"
 #include "base/typed.h"
+#include "change_consent.h"
 #include "core/change/record.h"
 #include "core/change/unsent.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/error_codes.h"
 #include "core/configs/configs.h"
+#include "core/pattern/pattern.h"
 #include "view/changes/finding_text.h"
 
 /* Five seconds after a signal, the program ends without an answer. */
@@ -90,7 +92,7 @@ static enum select_result select_items(void *ctx, struct command **cm)
 
 static dur_ms appraisal_limit(const struct options *opt)
 {
-	return opt->execute ? 0 : dur_sooner(opt->timeout, APPRAISE_MS);
+	return dur_sooner(opt->timeout, APPRAISE_MS);
 }
 
 static bool wait_a_turn(struct batch_change *bc)
@@ -106,6 +108,22 @@ static void warn_if_late(struct batch_change *bc)
 			UNITS_LIMIT(bc->job->opt->timeout));
 }
 
+/* Waits until the check knows who uses the topics. */
+static void await_use(struct batch_change *bc)
+{
+	enum { COMMITS_MS = 10000 };
+	const struct findings *fs = &bc->op->change->findings;
+	bool is_refused_anyway = bc->job->opt->execute && fs->n_errors > 0;
+	mono_ms deadline = batch_deadline(bc->job, COMMITS_MS);
+
+	if (is_refused_anyway)
+		return;
+	while (operate_is_appraising(bc->op) && wait_a_turn(bc))
+		continue;
+	while (findings_await_commits(fs) && batch_wait(bc->job, deadline, CHANGE_TURN_MS))
+		continue;
+}
+
 /* False: the change has ended before its check. */
 static bool await_check(struct batch_change *bc)
 {
@@ -114,18 +132,22 @@ static bool await_check(struct batch_change *bc)
 		.ctx = bc,
 		.timeout = job->opt->timeout,
 		.appraise_ms = appraisal_limit(job->opt),
-		.is_confirmed = job->opt->execute };
-	bool is_interrupted = false;
+		.is_confirmed = job->opt->execute,
+		.consent = bc->consent };
 
 	if (job->command->change->select)
 		order.select = select_items;
 	operate_begin(bc->op, order);
-	while (operate_is_preparing(bc->op) && !is_interrupted) {
+	while (operate_is_preparing(bc->op) && !job->loop.signal) {
 		wait_a_turn(bc);
 		batch_date_answer(job);
-		is_interrupted = job->loop.signal != 0;
 	}
-	if (is_interrupted) {
+	bool is_checked = bc->op->step == FLOW_CHECKED;
+
+	if (is_checked)
+		await_use(bc);
+	/* An interrupted dry run still shows what it has found. */
+	if (job->loop.signal && (!is_checked || job->opt->execute)) {
 		operate_stop_waiting(bc->op);
 		batch_warn(job, "%s", UNSENT(.event = "Interrupted"));
 		return false;
@@ -135,7 +157,8 @@ static bool await_check(struct batch_change *bc)
 	return bc->op->step == FLOW_CHECKED;
 }
 
-/* Findings about items are warnings only next to a table, which has no column for them. */
+/* Findings about items are warnings next to a table, which has no column for them, or if they harm.
+ */
 static void warn_findings(
 	struct batch_job *job, const struct findings *fs, enum warning_rank rank, bool of_items)
 {
@@ -143,13 +166,18 @@ static void warn_findings(
 	struct finding_group *groups = finding_groups(fs->v, fs->n, &n);
 	SCOPED_STRBUF(text);
 
-	for (size_t i = 0; i < n && (!of_items || job->opt->output == OUTPUT_TABLE); i++) {
-		if ((groups[i].n_names > 0) != of_items || finding_rank(groups[i].first) != rank ||
-			groups[i].first->severity == SEVERITY_INFO)
+	for (size_t i = 0; i < n; i++) {
+		const struct finding *fi = groups[i].first;
+		bool is_in_item =
+			of_items && job->opt->output != OUTPUT_TABLE && fi->harm == HARM_NONE;
+
+		if ((groups[i].n_names > 0) != of_items || finding_rank(fi) != rank)
+			continue;
+		if (is_in_item || fi->severity == SEVERITY_INFO)
 			continue;
 		strbuf_clear(&text);
 		finding_group_text(&groups[i], 0, NULL, &text);
-		batch_warn(job, "%s: %s", severity_name(groups[i].first->severity), text.s);
+		batch_warn(job, "%s: %s", severity_name(fi->severity), text.s);
 	}
 	mem_free(&groups);
 }
@@ -247,7 +275,10 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 /* Doesn't repeat an error of the whole command, which warn_findings has reported. */
 static void warn_refused(struct batch_job *job, const struct change *cg)
 {
-	if (cg->n_repeated > 0)
+	if (cg->lacks_consent)
+		batch_warn(job, "%s",
+			UNSENT(.reason = "this change does harm that you haven't accepted."));
+	else if (cg->n_repeated > 0)
 		batch_warn(job, "%s%s", UNSENT(.event = NULL), cg->refused + cg->n_repeated);
 	else
 		batch_warn(job, "%s", cg->refused);
@@ -307,6 +338,8 @@ static void execute(struct batch_change *bc)
 	char text[GATE_TEXT_MAX];
 	mono_ms deadline;
 
+	if (bc->job->opt->output != OUTPUT_JSON) /* whose answer has them */
+		batch_say_warnings(bc->job);
 	if (verdict == GATE_OK && is_expected(bc, &cg->findings.words)) {
 		operate_confirm(bc->op);
 		verdict = bc->op->verdict;
@@ -333,6 +366,7 @@ static void execute(struct batch_change *bc)
 	if (gate_take_message(bc->op->gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
 		batch_warn(bc->job, "%s", text);
 	advise_on_quota(bc);
+	consent_advise(bc);
 }
 
 static void report_and_execute(struct batch_change *bc)
@@ -340,7 +374,6 @@ static void report_and_execute(struct batch_change *bc)
 	const struct options *opt = bc->job->opt;
 	const struct findings *fs = &bc->op->change->findings;
 	struct findings left_out = command_left_out(bc->cm);
-	mono_ms deadline = batch_deadline(bc->job, appraisal_limit(opt));
 
 	warn_findings(bc->job, &left_out, WARNS_OF_OTHER, true);
 	findings_fini(&left_out);
@@ -352,16 +385,11 @@ static void report_and_execute(struct batch_change *bc)
 		gate_drop(bc->op->gate);
 		return;
 	}
-	while (operate_is_appraising(bc->op) && batch_wait(bc->job, deadline, CHANGE_TURN_MS))
-		continue;
 	for (enum warning_rank rank = 0; rank < WARNING_RANKS; rank++) {
 		warn_findings(bc->job, fs, rank, false);
 		warn_findings(bc->job, fs, rank, true);
 	}
-	const struct finding *unchecked = findings_find(fs, "defaults-unknown", NULL);
-
-	if (unchecked)
-		batch_note(bc->job, "%s", unchecked->text);
+	consent_warn_unused(bc);
 	if (opt->execute)
 		execute(bc);
 	else if (fs->n_errors > 0)
@@ -377,8 +405,9 @@ bool batch_change_would_send(const struct batch_change *bc)
 	return is_dry_run && change_is_open(cg) && cg->findings.n_errors == 0;
 }
 
-void batch_change_note_dry_run(const struct batch_change *bc, const struct command_words *words)
+void batch_change_note_dry_run(const struct batch_change *bc, const struct findings *fs)
 {
+	const struct command_words *words = &fs->words;
 	const struct batch_change_form *form = bc->job->command->change;
 	SCOPED_STRBUF(advice);
 
@@ -393,7 +422,8 @@ void batch_change_note_dry_run(const struct batch_change *bc, const struct comma
 	}
 	if (bc->last_options)
 		strbuf_put(&advice, bc->last_options);
-	batch_note(bc->job, "%s", UNSENT(.advice = advice.s));
+	consent_put_options(bc, &fs->refused, &advice);
+	batch_note(bc->job, "%s %s", UNSENT(.event = NULL), advice.s);
 }
 
 /* An undo with a forecast can remove records, so the operator reads that first. */
@@ -447,6 +477,11 @@ static const char *action_of(
 		return "refused";
 	}
 	*error = cg->stopped != NULL ? cg->stopped : bc->unfit;
+	if (cg->lacks_consent) {
+		const struct finding *own = findings_first_stop(&cg->findings, it->name);
+
+		*error = own ? own->kind : "not-accepted";
+	}
 	for (size_t i = 0; i < cg->findings.n_errors; i++)
 		is_refused |= str_same(cg->findings.v[i].topic, it->name);
 	return is_refused ? "refused" : form->would;
@@ -481,6 +516,7 @@ static void put_item(struct batch_change *bc, const struct command_item *it)
 	json_put(out, "error", json_text(error));
 	if (bc->op->change->id != 0 && it->reason == NULL)
 		json_put(out, "journal_id", json_text(record_id_text(id, bc->op->change->id)));
+	consent_put_harms(bc, it, out);
 	if (bc->shared)
 		json_object_update(out, bc->shared);
 	if (form->fill == NULL || form->fill(bc, it, out))
@@ -531,7 +567,7 @@ static int present(struct batch_change *bc)
 	if (form->explain)
 		form->explain(bc);
 	if (batch_change_would_send(bc))
-		batch_change_note_dry_run(bc, &bc->op->change->findings.words);
+		batch_change_note_dry_run(bc, &bc->op->change->findings);
 	offer_undo(bc);
 	await_in_force(bc);
 	if (form->conclude)
@@ -546,6 +582,9 @@ int batch_change(struct batch_job *job)
 	struct batch_change bc = { .job = job, .op = &job->world.op, .deed = "make this change" };
 	int status = EXIT_FAILED;
 
+	bc.consent.accepts_loss = job->opt->accepts_loss;
+	if (job->opt->plan.accept)
+		bc.consent.pattern = consent_pattern_new(job->opt->plan.accept, NULL);
 	if (form->draft)
 		form->draft(&bc);
 	else
@@ -554,6 +593,7 @@ int batch_change(struct batch_job *job)
 		status = present(&bc);
 	json_decref(bc.shared);
 	world_close(&job->world);
+	pattern_free(&bc.consent.pattern);
 	return job->loop.signal ? exit_status_of_signal(job->loop.signal) : status;
 }
 

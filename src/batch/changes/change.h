@@ -38,9 +38,10 @@ struct batch_change {
 	struct batch_job *job;
 	struct operate *op; /* the world's */
 	struct command *cm;
-	bool is_refused;   /* as a whole */
-	const char *unfit; /* the option that doesn't confirm the change; NULL: none */
-	bool has_failed;   /* in part, or the journal lacks the outcome */
+	struct consent consent; /* owns the pattern */
+	bool is_refused;        /* as a whole */
+	const char *unfit;      /* the option that doesn't confirm the change; NULL: none */
+	bool has_failed;        /* in part, or the journal lacks the outcome */
 	bool is_in_progress;
 	mono_ms deadline; /* of --for, from the confirmation */
 	json_t *shared;   /* fields of every item, from before the change; may be NULL */
@@ -57,6 +58,6 @@ void batch_change_draft(struct batch_change *bc);
 /* It is a dry run, and its check has passed. */
 bool batch_change_would_send(const struct batch_change *bc);
 /* "To delete 2 topics, add: ..." */
-void batch_change_note_dry_run(const struct batch_change *bc, const struct command_words *words);
+void batch_change_note_dry_run(const struct batch_change *bc, const struct findings *fs);
 
 #endif

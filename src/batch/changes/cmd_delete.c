@@ -224,7 +224,7 @@ static void note_appraisal(struct batch_change *bc)
 	const struct appraisal *ap = operate_facts(bc->op).ap;
 	SCOPED_STRBUF(text);
 
-	if (ap == NULL)
+	if (ap == NULL || bc->job->opt->execute)
 		return;
 	/* What is a warning of the command as a whole was said as such. */
 	if (!appraisal_text_writes(ap, bc->cm->n_items, session_mono(bc->op->ss), &text) ||

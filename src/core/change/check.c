@@ -6,6 +6,7 @@
 
 #include "base/array.h"
 #include "base/hash.h"
+#include "consent.h"
 #include "core/change/address_map.h"
 #include "core/pattern/policy.h"
 #include "guards.h"
@@ -185,6 +186,7 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	else if (check_guards(&ck))
 		cm->ops->check(&ck);
 	retitle(&ck);
+	check_consent(&ck);
 	if (fs->n > 1)
 		qsort(fs->v, fs->n, sizeof(*fs->v), finding_cmp);
 	fs->digest = hash_text(HASH_START, cm->ops->name);
@@ -221,6 +223,8 @@ void findings_fini(struct findings *fs)
 		ids_fini(&fs->v[i].brokers);
 	mem_free(&fs->v);
 	mem_free(&fs->resets.options);
+	harms_fini(&fs->harms);
+	harms_fini(&fs->refused);
 	arena_free(&fs->text);
 	*fs = (struct findings){ .n = 0 };
 }
@@ -245,6 +249,38 @@ const struct finding *findings_about(
 	return end > at ? &fs->v[at] : NULL;
 }
 
+enum warning_rank finding_rank(const struct finding *fi)
+{
+	static const struct {
+		const char *kind;
+		enum warning_rank rank;
+	} ranks[] = {
+		{ "last-writes", WARNS_OF_WRITES },
+		{ "auto-create", WARNS_OF_WRITES },
+		{ "program-state", WARNS_OF_STATE },
+		{ "streams-state", WARNS_OF_STATE },
+		{ "compacted", WARNS_OF_STATE },
+		{ "needs-compaction", WARNS_OF_STATE },
+		{ "protected", WARNS_OF_STATE },
+		{ "reserved-name", WARNS_OF_STATE },
+		{ "last-writes-unknown", WARNS_OF_UNKNOWN_WRITES },
+		{ "consumer-groups", WARNS_OF_READERS },
+		{ "consumer-groups-unknown", WARNS_OF_READERS },
+	};
+
+	if (fi->severity != SEVERITY_WARNING)
+		return WARNS_OF_OTHER;
+	for (size_t i = 0; i < sizeof(ranks) / sizeof(*ranks); i++)
+		if (str_same(fi->kind, ranks[i].kind))
+			return ranks[i].rank;
+	return fi->harm != HARM_NONE ? WARNS_OF_HARM : WARNS_OF_OTHER;
+}
+
+bool finding_shows_use(const struct finding *fi)
+{
+	return finding_rank(fi) <= WARNS_OF_STATE;
+}
+
 static bool has_warning_like(const struct findings *fs, const struct finding *fi)
 {
 	return fs->n > 0 && bsearch(fi, fs->v, fs->n, sizeof(*fs->v), finding_cmp) != NULL;
@@ -252,8 +288,13 @@ static bool has_warning_like(const struct findings *fs, const struct finding *fi
 
 bool findings_add_warning(const struct findings *before, const struct findings *now)
 {
-	for (size_t i = 0; i < now->n; i++)
-		if (now->v[i].severity == SEVERITY_WARNING && !has_warning_like(before, &now->v[i]))
+	for (size_t i = 0; i < now->n; i++) {
+		const struct finding *fi = &now->v[i];
+
+		if (fi->severity == SEVERITY_WARNING && !has_warning_like(before, fi))
 			return true;
+		if (fi->harm != HARM_NONE && !harms_has(&before->harms, fi->harm, fi->harmed))
+			return true;
+	}
 	return now->n_warnings > before->n_warnings;
 }

@@ -39,6 +39,7 @@ void command_free(struct command **pp)
 	arena_free(&(*pp)->forecasts);
 	mem_free(&(*pp)->items);
 	mem_free(&(*pp)->left_out);
+	harms_fini(&(*pp)->confirmed);
 	mem_free(pp);
 }
 

@@ -36,7 +36,7 @@ static bool is_kind(const struct finding *fi, const char *kind)
 static bool is_appraised(const struct finding *fi)
 {
 	static const char *const kinds[] = { "last-writes", "last-writes-unknown", "auto-create", "consumer-groups", "consumer-groups-unknown",
-		"no-delete-right", "program-state", "compacted" };
+		"running-group", "no-delete-right", "program-state", "compacted" };
 
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++)
 		if (is_kind(fi, kinds[i]))

@@ -3,8 +3,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/command.h"
-#include "core/groups/state_owner.h"
 #include "core/needs/need.h"
+#include "core/traffic/traffic.h"
 
 void command_need_topics(const struct command *cm, struct need need, struct need_list *list)
 {
@@ -23,19 +23,18 @@ void command_need_topics(const struct command *cm, struct need need, struct need
 	mem_free(&topics);
 }
 
-void command_need_owners(const struct command *cm, struct need_list *list)
+/* Reading all groups before each request would load a large cluster. */
+static void need_use(
+	const struct command *cm, const struct command_facts *fa, struct need_list *list)
 {
-	const char **topics = mem_array(cm->n_items + 1, sizeof(*topics));
-	struct need need = { .facts = NEED_GROUP_NAMES | NEED_OVERRIDES, .topics = topics };
+	enum { FEW_OFFSETS = 10000 };
+	const struct traffic *tr = fa->cl->traffic;
+	bool are_groups_old = fa->now.ms - tr->wide_begun.ms >= TRAFFIC_ON_VIEW_MS;
+	struct need need = { .facts = NEED_OFFSETS };
 
-	for (size_t i = 0; i < cm->n_items; i++)
-		if (name_suggests_state(cm->items[i].topic))
-			topics[need.n_topics++] = cm->items[i].topic;
-	if (need.n_topics > 0)
-		need_add(list, need);
-	command_need_topics(
-		cm, (struct need){ .facts = NEED_OVERRIDES }, list); /* for the journal */
-	mem_free(&topics);
+	if (are_groups_old || tr->n_groups + tr->n_offsets <= FEW_OFFSETS)
+		need.facts |= NEED_LAG;
+	command_need_topics(cm, need, list);
 }
 
 void command_needs(const struct command *cm, const struct command_facts *fa,
@@ -54,6 +53,8 @@ void command_needs(const struct command *cm, const struct command_facts *fa,
 	/* A topic can be recreated while a request waits for the controller's quota. */
 	if ((ops->effect == EFFECT_DELETES || adds_partitions) && phase == PHASE_SEND)
 		need_add(list, (struct need){ .asks = ASK_METADATA });
+	if (ops->watches_use && phase == PHASE_SEND)
+		need_use(cm, fa, list);
 	if (adds_partitions && phase == PHASE_SELECT)
 		command_need_topics(cm, (struct need){ .facts = NEED_LAG | NEED_OVERRIDES }, list);
 	if (adds_partitions && phase == PHASE_CHECK)

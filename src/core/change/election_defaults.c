@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/change/election_defaults.h"
 
+#include "base/minmax.h"
 #include "core/removal/newcomer.h"
 
 /* The partitions that share a finding. */
@@ -30,51 +31,101 @@ static bool find_newcomer(const struct cluster *cl, const struct broker_defaults
 	return true;
 }
 
-/* The amount changes with each write, which must not ask for a new confirmation. */
-static void warn_of_loss(
-	struct check *ck, const struct newcomer *nc, const struct newcomer_loss *loss)
+/* ---- harms ---- */
+
+static void check_loss(struct check *ck, const struct newcomer *nc)
 {
-	struct finding *finding = check_warn(ck, "data-loss",
-		"%s:%d: %s To keep the records, plan another preferred leader.", nc->tp->name,
-		nc->pt->id, newcomer_loss_text(nc, loss, ck->out.text));
+	struct newcomer_loss loss = newcomer_loss_of(nc);
+	struct arena *ar = ck->out.text;
+	const char *cure = "To keep the records, plan another preferred leader.";
 
-	finding->is_volatile = true;
-}
-
-/* Scripts and runs have no key, and keep their confirmation. */
-static void require_count(struct check *ck)
-{
-	struct command_words *words = &ck->out.words;
-
-	if (!ck->cm->key)
+	if (loss.cause == LOSS_NONE)
 		return;
-	words->question = "Type how many leaders to elect: ";
-	words->answer_name = "the number of leaders";
-	words->answer = arena_printf(ck->out.text, "%zu", ck->cm->n_items);
+	struct finding *fi = check_harm(ck, HARM_LOSS, "data-loss",
+		arena_printf(ar, "%s %s", newcomer_loss_text(nc, &loss, ar), cure));
+	const char *cause = "It has deleted them already.";
+
+	if (loss.setting != DEFAULTS)
+		cause = newcomer_difference_text(nc, loss.setting, ar);
+	fi->text_of_many = arena_printf(ar,
+		"Consumers can lose records when broker %d leads. %s %s", nc->broker, cause, cure);
 }
 
-static void check_losses(struct check *ck, const struct broker_defaults *defaults)
+/* As in safe-to-stop, the listener's name accepts the outage of all topics. */
+static void check_listeners(struct check *ck, const struct newcomer *nc)
 {
-	enum { LOSSES_SHOWN = 3 };
-	struct newcomer nc;
-	size_t n = 0;
+	struct arena *ar = ck->out.text;
+	const char *listener;
 
-	for (size_t i = 0; i < ck->cm->n_items; i++) {
-		if (!find_newcomer(ck->cl, defaults, &ck->cm->items[i], &nc))
-			continue;
-		struct newcomer_loss loss = newcomer_loss_of(&nc);
+	for (int at = 0; (listener = newcomer_next_missing_listener(nc, &at));) {
+		const char *name = arena_printf(ar, LISTENER_PREFIX "%s", listener);
+		struct finding *fi = check_harm(ck, HARM_OUTAGE, "no-listener",
+			arena_printf(ar,
+				"Broker %d lacks the listener %s, so the clients of that listener "
+				"can't reach it as their leader.",
+				nc->broker, listener));
 
-		if (loss.cause != LOSS_NONE && n++ < LOSSES_SHOWN)
-			warn_of_loss(ck, &nc, &loss);
+		if (!harm_stops(HARM_OUTAGE, name, &ck->cm->consent))
+			fi->harmed = name;
 	}
-	if (n > 0)
-		require_count(ck);
-	if (n > LOSSES_SHOWN)
-		check_warn(ck, "data-loss", "The election also costs records in %s.",
-			str_counted(ck->out.text, n - LOSSES_SHOWN, "more partition"));
 }
 
-static void check_differences(struct check *ck, const struct broker_defaults *defaults)
+static bool is_writable_on(const struct newcomer *nc, int32_t leader)
+{
+	int64_t min_isr = default_in_force(nc->defaults, nc->tp, leader, DEFAULT_MIN_ISR);
+
+	if (kafka_caps_min_isr(nc->cl, leader) == KNOW_PRESENT)
+		min_isr = MIN(min_isr, nc->pt->n_replicas);
+	return nc->pt->n_isr >= min_isr;
+}
+
+static bool falls_under_min_isr(const struct newcomer *nc)
+{
+	bool is_known =
+		fact_is_known(&nc->tp->config_fact) && newcomer_unknown_broker(nc) == BROKER_NONE;
+
+	return is_known && is_writable_on(nc, nc->source) && !is_writable_on(nc, nc->broker);
+}
+
+void election_check_harms(struct check *ck, const struct broker_defaults *defaults)
+{
+	struct arena *ar = ck->out.text;
+	struct newcomer nc;
+
+	if (!find_newcomer(ck->cl, defaults, ck->item, &nc))
+		return;
+	check_loss(ck, &nc);
+	check_listeners(ck, &nc);
+	if (falls_under_min_isr(&nc))
+		check_harm(ck, HARM_OUTAGE, "outage",
+			arena_printf(ar,
+				"The new leader has too few replicas in sync, which stops %s. %s",
+				kafka_stopped_clients(ck->cl, nc.broker),
+				newcomer_difference_text(&nc, DEFAULT_MIN_ISR, ar)));
+}
+
+/* ---- other differences ---- */
+
+/* The settings that differ, without those that a harm names. */
+static uint32_t other_differences(const struct newcomer *nc)
+{
+	uint32_t differences = newcomer_differences(nc);
+	int at = 0;
+
+	if (differences == 0)
+		return 0;
+	enum default_id cause = newcomer_loss_of(nc).setting;
+
+	if (cause != DEFAULTS)
+		differences &= ~(1u << cause);
+	if (newcomer_next_missing_listener(nc, &at))
+		differences &= ~(1u << DEFAULT_LISTENERS);
+	if (falls_under_min_isr(nc))
+		differences &= ~(1u << DEFAULT_MIN_ISR);
+	return differences;
+}
+
+void election_check_differences(struct check *ck, const struct broker_defaults *defaults)
 {
 	struct affected by_setting[DEFAULTS] = { 0 };
 	const char *unchecked = NULL;
@@ -83,10 +134,10 @@ static void check_differences(struct check *ck, const struct broker_defaults *de
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
 		if (!find_newcomer(ck->cl, defaults, &ck->cm->items[i], &nc))
 			continue;
-		uint32_t differences = newcomer_differences(&nc);
+		uint32_t differences = other_differences(&nc);
 
 		for (enum default_id id = 0; id < DEFAULTS; id++)
-			if ((differences & 1u << id) && id != newcomer_loss_of(&nc).setting)
+			if (differences & 1u << id)
 				count(&by_setting[id], &nc);
 		if (!unchecked)
 			unchecked = newcomer_unchecked_text(&nc, ck->out.text);
@@ -99,16 +150,7 @@ static void check_differences(struct check *ck, const struct broker_defaults *de
 				newcomer_warning_text(&all->first, id, all->n, ck->out.text));
 	}
 	if (unchecked)
-		check_info(ck, "defaults-unknown", "%s", unchecked);
-}
-
-void election_check_defaults(struct check *ck)
-{
-	struct broker_defaults *defaults = defaults_new(ck->cl);
-
-	check_losses(ck, defaults);
-	check_differences(ck, defaults);
-	defaults_free(&defaults);
+		check_warn(ck, "defaults-unknown", "%s", unchecked);
 }
 
 void election_needs(const struct command *cm, const struct command_facts *fa,

@@ -123,7 +123,7 @@ void check_reader_losses(struct check *ck)
 {
 	const struct removal *removal = ck->item->removal;
 	struct group_names losing = { 0 }, skipping = { 0 };
-	bool has_running = false;
+	bool has_running = false, has_unread = false, may_keep_up = true;
 	SCOPED_STRBUF(text);
 
 	for (size_t i = 0; i < removal->n_readers; i++) {
@@ -131,6 +131,8 @@ void check_reader_losses(struct check *ck)
 
 		add_name(ck, &losing, loss->group, limit_text(ck, loss->lost, ""));
 		has_running |= loss->has_members;
+		has_unread |= loss->has_unread;
+		may_keep_up &= loss->may_keep_up || !loss->has_unread;
 		if (loss->passed.n + loss->outside.n == 0)
 			continue;
 		add_name(ck, &skipping, loss->group, limit_text(ck, loss->missed, " in all"));
@@ -152,7 +154,10 @@ void check_reader_losses(struct check *ck)
 		strbuf_put(&text, " That assumes that producers go on at their recent rate.");
 	if (has_running)
 		strbuf_put(&text, " Let running groups catch up first.");
-	check_warn(ck, "unread-records", "%s", text.s)->is_volatile = true;
+	if (has_unread)
+		check_harm(ck, HARM_LOSS, "unread-records", text.s)->may_pass = may_keep_up;
+	else /* that producers go on is a guess */
+		check_warn(ck, "unread-records", "%s", text.s)->is_volatile = true;
 }
 
 /* ---- new partitions ---- */

@@ -215,14 +215,33 @@ void appraise_newest(struct appraisal *ap, const struct cluster *cl, const struc
 	}
 }
 
-bool has_any_end(const struct cluster *cl, const struct strset *topics)
+bool has_end_from(const struct cluster *cl, const struct strset *topics, int64_t offset)
 {
 	for (size_t i = 0; i < topics->n; i++) {
 		const struct topic_logs *logs = map_find(cl->traffic->logs, topics->v[i]);
 
 		for (size_t k = 0; logs && k < logs->n; k++)
-			if (logs->v[k]->range.end >= 0)
+			if (logs->v[k]->range.end >= offset)
 				return true;
+	}
+	return false;
+}
+
+bool may_still_grow(
+	const struct cluster *cl, const struct strset *topics, wall_ms recent, wall_ms first_seen)
+{
+	for (size_t i = 0; i < topics->n; i++) {
+		const struct topic_logs *logs = logs_find(cl->traffic, topics->v[i]);
+		bool has_new_record = false, has_grown = false;
+
+		for (size_t k = 0; logs && k < logs->n; k++) {
+			const struct time_probe *probe = log_probe_at(logs->v[k], recent.ms);
+
+			has_new_record |= probe && probe->offset >= 0;
+			has_grown |= logs->v[k]->grew_after.ms >= first_seen.ms;
+		}
+		if (has_new_record && !has_grown)
+			return true;
 	}
 	return false;
 }

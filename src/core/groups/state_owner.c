@@ -332,7 +332,7 @@ struct state_owner state_owner_of(
 	return owner;
 }
 
-bool name_suggests_state(const char *topic)
+static bool name_suggests_state(const char *topic)
 {
 	return has_streams_suffix(topic) || role_of(topic).at != NULL;
 }

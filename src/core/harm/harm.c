@@ -80,6 +80,16 @@ struct pattern *consent_pattern_new(const char *typed, struct err *err)
 
 /* ---- sets of harms ---- */
 
+const char *harm_name(enum harm harm)
+{
+	static const char *const names[HARMS] = { [HARM_LOSS] = "loss",
+		[HARM_OUTAGE] = "outage",
+		[HARM_LESS_PROTECTION] = "less-protection",
+		[HARM_UNCHECKED] = "unchecked" };
+
+	return names[harm];
+}
+
 void harms_add(struct harms *hs, enum harm harm, const char *name)
 {
 	if (harm == HARM_NONE)

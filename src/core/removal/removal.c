@@ -19,10 +19,11 @@
 #include "core/traffic/step.h"
 
 enum {
-	SENDING_MS = 5000, /* from the forecast until the brokers have the change */
-	RECENT_MS = 60000, /* of writes, which give the producers' rate */
-	SKEW_MS = 60000,   /* a record that is further ahead is dated in the future */
-	OPEN_MS = 3600000  /* a segment that Kafka closes sooner is worth no advice */
+	SENDING_MS = 5000,     /* from the forecast until the brokers have the change */
+	RECENT_MS = 60000,     /* of writes, which give the producers' rate */
+	COMMITTING_MS = 15000, /* three times the default auto.commit.interval.ms */
+	SKEW_MS = 60000,       /* a record that is further ahead is dated in the future */
+	OPEN_MS = 3600000      /* a segment that Kafka closes sooner is worth no advice */
 };
 
 /* The limits that count after the edits. */
@@ -489,21 +490,44 @@ static bool is_part_of_segment(const struct cluster *cl, const struct removal_ru
 
 /* ---- readers ---- */
 
+/* A consumer commits only every few seconds, so it has a lag even if it reads each record at once.
+ */
+static bool has_passed_recent_end(const struct traffic *tr, const struct group_partition *pa)
+{
+	for (size_t i = 0; i < pa->log->n_samples; i++) {
+		const struct offset_sample *sample = &pa->log->samples[i];
+
+		if (tr->seen.ms - sample->at.ms <= COMMITTING_MS && pa->offset >= sample->offset)
+			return true;
+	}
+	return false;
+}
+
+static bool lacks_only_new_records(const struct traffic *tr, const struct group_partition *pa)
+{
+	int64_t first_new = log_offset_at(pa->log, (wall_ms){ tr->begun.ms - RECENT_MS });
+
+	return pa->member != NO_MEMBER && first_new >= 0 && pa->offset >= first_new;
+}
+
 /* Aborted records count, because Java's default isolation.level delivers them. */
-static void add_loss(struct reader_loss *loss, const struct group_partition *pa, int64_t kept_from,
-	bool can_skip)
+static void add_loss(struct reader_loss *loss, const struct traffic *tr,
+	const struct group_partition *pa, int64_t kept_from, bool can_skip)
 {
 	struct log_range range = pa->log->range;
 	struct log_range left = { kept_from, -1, larger(range.end, kept_from) };
 	struct next_read now = group_next_read(pa, READ_UNCOMMITTED);
 	struct next_read then = next_read_of(pa->offset, left, NULL, READ_UNCOMMITTED);
-	bool keeps_up = now.kind == NEXT_NOTHING && pa->member != NO_MEMBER;
+	bool has_read_all = now.kind == NEXT_NOTHING || has_passed_recent_end(tr, pa);
+	bool keeps_up = has_read_all && pa->member != NO_MEMBER;
 
 	if (kept_from <= range.start || then.place == COMMIT_INSIDE || keeps_up)
 		return;
 	int64_t lost = larger(kept_from - now.offset, 0);
 	int64_t missed = can_skip ? larger(left.end - now.offset, 0) : lost;
 
+	loss->has_unread |= now.kind != NEXT_NOTHING && missed > 0;
+	loss->may_keep_up &= lacks_only_new_records(tr, pa);
 	loss->lost = disk_bytes_plus(loss->lost, lost);
 	loss->missed = disk_bytes_plus(loss->missed, missed);
 	if (can_skip)
@@ -522,11 +546,12 @@ static void move_to_arena(struct ids *ids, struct arena *ar)
 }
 
 /* `kept_from` has, for each partition of the topic, the first offset that certainly stays. */
-static struct reader_loss loss_of(const struct consumer_group *gr, const struct topic *tp,
-	const int64_t *kept_from, bool moves_start, struct arena *ar)
+static struct reader_loss loss_of(const struct traffic *tr, const struct consumer_group *gr,
+	const struct topic *tp, const int64_t *kept_from, bool moves_start, struct arena *ar)
 {
 	struct reader_loss loss = { .group = arena_strdup(ar, gr->name),
-		.has_members = gr->n_members > 0 };
+		.has_members = gr->n_members > 0,
+		.may_keep_up = true };
 	/* The broker moves a share group to the start of the log. */
 	bool can_skip = moves_start && gr->type != GROUP_SHARE;
 	const struct group_partition *pa;
@@ -536,7 +561,7 @@ static struct reader_loss loss_of(const struct consumer_group *gr, const struct 
 		const struct partition *pt = topic_partition_find(tp, pa->log->partition);
 
 		if (pt)
-			add_loss(&loss, pa, kept_from[pt - tp->parts], can_skip);
+			add_loss(&loss, tr, pa, kept_from[pt - tp->parts], can_skip);
 	}
 	move_to_arena(&loss.passed, ar);
 	move_to_arena(&loss.outside, ar);
@@ -554,8 +579,9 @@ static int loss_cmp(const void *a, const void *b)
 	return strcmp(x->group, y->group);
 }
 
-static void add_readers(struct removal *out, const struct topic_reader *readers,
-	const struct topic *tp, const int64_t *kept_from, bool moves_start, struct arena *ar)
+static void add_readers(struct removal *out, const struct traffic *tr,
+	const struct topic_reader *readers, const struct topic *tp, const int64_t *kept_from,
+	bool moves_start, struct arena *ar)
 {
 	size_t n = 0;
 
@@ -563,7 +589,8 @@ static void add_readers(struct removal *out, const struct topic_reader *readers,
 		n++;
 	out->readers = arena_alloc(ar, (n + 1) * sizeof(*out->readers));
 	for (const struct topic_reader *reader = readers; reader; reader = reader->next) {
-		struct reader_loss loss = loss_of(reader->group, tp, kept_from, moves_start, ar);
+		struct reader_loss loss =
+			loss_of(tr, reader->group, tp, kept_from, moves_start, ar);
 
 		if (loss.missed > 0 || loss.passed.n > 0)
 			out->readers[out->n_affected++] = loss;
@@ -607,7 +634,7 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits,
 		add_blockers(&out, cl, &rule, pt, log);
 		out.n_partial += is_part_of_segment(cl, &rule, pt, log, cut.likely);
 	}
-	add_readers(&out, readers, tp, kept_from, rule.moves_start, ar);
+	add_readers(&out, cl->traffic, readers, tp, kept_from, rule.moves_start, ar);
 	mem_free(&kept_from);
 	return out;
 }

@@ -320,6 +320,7 @@ static size_t put_command(struct shell_writer *wr, const struct batch_form *form
 	const struct command *cm = wr->cg->cm;
 	const struct command_item *items = cm->items + first;
 	size_t n = 1;
+	SCOPED_STRBUF(consent);
 
 	while (first + n < cm->n_items && can_join(form, cm, items, items + n))
 		n++;
@@ -330,7 +331,12 @@ static size_t put_command(struct shell_writer *wr, const struct batch_form *form
 		form->put(wr, items, n);
 	if (form->expects_cluster)
 		put_option(wr, "--expect-cluster", wr->cg->findings.words.cluster);
+	bool has_all_names = harms_put_options(&wr->cg->findings.harms, &consent);
+
+	put_options(wr, consent.s);
 	end(wr);
+	if (!has_all_names)
+		remark(wr, "PATTERN must match the topics that would stop working.");
 	return n;
 }
 

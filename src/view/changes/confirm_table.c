@@ -91,6 +91,7 @@ static const char *note_of(const struct cluster *cl, const struct finding *fi, s
 		{ .kind = "replica-on-dead-broker", .note = "will wait" },
 		{ .kind = "replica-on-offline-dir", .note = "will wait" },
 		{ .kind = "reserved-name", .note = "program state" },
+		{ .kind = "running-group", .note = "being read" },
 		{ .kind = "under-reassignment", .note = "moving" },
 		{ .kind = "unread", .note = "not read yet" },
 	};

@@ -454,6 +454,17 @@ static void describe_writes(struct confirm_page *cp, mono_ms now)
 		strbuf_put(line, " Enter waits for the result.");
 }
 
+/* The check has neither of these findings if it knows a group, also one that has started since. */
+static void describe_groups(struct confirm_page *cp)
+{
+	const struct findings *fs = &cp->cg->findings;
+
+	if (findings_find(fs, "consumer-groups-unknown", NULL) ||
+		findings_find(fs, "no-consumer-groups", NULL))
+		cp->warns[0] =
+			appraisal_text_groups(cp->fa->ap, cp->cm->n_items, &cp->appraisal[0]);
+}
+
 bool vm_confirm_update(
 	struct vm_confirm *vm, const struct change *cg, const struct command_facts *fa, mono_ms now)
 {
@@ -464,7 +475,7 @@ bool vm_confirm_update(
 	strbuf_init(&cp.appraisal[0]);
 	strbuf_init(&cp.appraisal[1]);
 	if (change_is_open(cg) && fa->ap != NULL) {
-		cp.warns[0] = appraisal_text_groups(fa->ap, cg->cm->n_items, &cp.appraisal[0]);
+		describe_groups(&cp);
 		describe_writes(&cp, now);
 	}
 	vm->digest = cg->step != CHANGE_NONE ? digest_of(&cp) : 1;

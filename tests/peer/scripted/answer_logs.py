@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Answers the reads about the content of logs: offsets, last batches and transactions."""
+import itertools
 import time
 
 from kafka_wire import compact_array, compact_ids, compact_text, pack, take, take_compact_text, take_count
@@ -10,6 +11,7 @@ from .state import Log
 LATEST, EARLIEST = -1, -2
 CONSUMER, DEBUGGING_REPLICA, FUTURE_REPLICA = -1, -2, -3
 DAY_MS = 86400000
+WRITES = itertools.count(1)
 RECORD = b"a customer's record"  # must reach no trace
 
 
@@ -36,7 +38,7 @@ def offsets(request):
             return pack("hqq", 0, -1, min(producer.start for producer in partition.producers.values()))
         if replica == DEBUGGING_REPLICA:
             return pack("hqq", 0, -1, log_of(request, partition).end)
-        return pack("hqq", 0, -1, partition.end)
+        return pack("hqq", 0, -1, partition.end + (next(WRITES) if partition.is_written else 0))
 
     replica, reads_committed = take(request.body, "i"), take(request.body, "b")
     request.begin("offsets")

@@ -93,6 +93,7 @@ class Partition:
     size: int = 1000  # null: no log dir lists the partition
     start: int = 0
     end: int = 100
+    is_written: bool = False  # ListOffsets reports a higher end each time
     withholds_end: bool = False  # only a replica's request gets the end
     # The first and the last offset that a search by time can find (default: the whole log). The records
     # are one second apart, and the last one is `idle_seconds` old.

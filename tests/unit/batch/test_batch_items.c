@@ -542,10 +542,10 @@ static const char *said(const json_t *list, size_t i)
 static void note_dry_run(struct batch_job *job, struct command *cm)
 {
 	struct command_facts fa = { .cl = job->cl, .po = &job->opt->policy };
-	struct command_words words = cm->ops->words(cm, &fa, cm->text);
+	struct findings fs = { .words = cm->ops->words(cm, &fa, cm->text) };
 
 	job->command = &cmd_delete;
-	batch_change_note_dry_run(&(struct batch_change){ .job = job, .cm = cm, .deed = delete_deed(cm) }, &words);
+	batch_change_note_dry_run(&(struct batch_change){ .job = job, .cm = cm, .deed = delete_deed(cm) }, &fs);
 }
 
 static void a_dry_run_says_that_it_is_one_and_what_comes_next(void **state)

@@ -136,9 +136,9 @@ static void check_blockers(struct check *ck)
 
 /* ---- producers ---- */
 
-static void check_min_isr(struct check *ck, const struct topic *tp, int64_t min_isr)
+static void check_min_isr(struct check *ck, const struct topic *tp, int64_t today, int64_t min_isr)
 {
-	size_t n_too_few = 0, n_below = 0, n_at = 0;
+	size_t n_too_few = 0, n_below = 0, n_at = 0, n_stopped = 0;
 
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
 		bool is_capped = kafka_caps_min_isr(ck->cl, pt->leader) == KNOW_PRESENT;
@@ -146,13 +146,18 @@ static void check_min_isr(struct check *ck, const struct topic *tp, int64_t min_
 
 		n_too_few += needed > pt->n_replicas;
 		n_below += needed > pt->n_isr;
+		n_stopped += needed > pt->n_isr && today <= pt->n_isr && pt->leader != BROKER_NONE;
 		n_at += needed == pt->n_replicas && needed > 1;
 	}
-	if (n_below > 0)
-		check_warn(ck, "stops-producers",
-			"Producers with acks=all will fail in %s, with too few %s.",
-			str_counted(ck->out.text, n_below, "partition"),
-			n_too_few > 0 ? "replicas" : "replicas in sync");
+	const char *text = arena_printf(ck->out.text,
+		"Producers with acks=all will fail in %s, with too few %s.",
+		str_counted(ck->out.text, n_below, "partition"),
+		n_too_few > 0 ? "replicas" : "replicas in sync");
+
+	if (n_stopped > 0)
+		check_harm(ck, HARM_OUTAGE, "stops-producers", text);
+	else if (n_below > 0) /* they fail today too */
+		check_warn(ck, "stops-producers", "%s", text);
 	else if (n_at > 0)
 		check_warn(ck, "no-spare-replica",
 			"All replicas must be in sync, so the restart of one broker stops "
@@ -192,7 +197,7 @@ void check_config_effect(struct check *ck, const struct topic *tp)
 	if (item_begins_removal(ck->cm, ck->item))
 		check_blockers(ck);
 	if (str_same(key, "min.insync.replicas"))
-		check_min_isr(ck, tp, number_of(new));
+		check_min_isr(ck, tp, number_of(old), number_of(new));
 	else if (str_same(key, "segment.bytes"))
 		check_segment_size(ck, dt, number_of(new));
 	else if (str_same(key, "max.message.bytes") && number_of(new) < number_of(old))

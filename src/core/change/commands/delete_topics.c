@@ -93,6 +93,7 @@ const struct command_ops command_delete_topics = {
 	.fallback = &command_mark_topics,
 	.view = "deletions",
 	.opens_view = true,
+	.watches_use = true,
 	.noun = "topic",
 	.done = "queued",
 	.done_long = "queued for deletion",

@@ -8,22 +8,17 @@
 #include "base/array.h"
 #include "core/change/address_map.h"
 #include "core/change/intents.h"
-#include "core/cluster/appraisal.h"
 #include "core/cluster/health.h"
 #include "core/configs/retention.h"
 #include "core/deletion/deletion.h"
 #include "core/pattern/policy.h"
-#include "core/rates/rates.h"
-#include "core/traffic/traffic.h"
+#include "deletion_use.h"
 
 struct deletion_checker {
 	void (*check_way)(struct check *, enum topic_standing);
 	struct zk_move *entries; /* of /admin/reassign_partitions, sorted by topic */
 	size_t n_entries;
-
-	/* The topics that receive writes, and the sums of their known rates. */
-	size_t n_written, n_with_bytes;
-	double bytes_per_s;
+	struct deletion_use use;
 };
 
 /* ---- one topic ---- */
@@ -276,89 +271,6 @@ static void check_orphans(struct check *ck, const struct topic *tp)
 	ids_fini(&brokers);
 }
 
-const char *command_rate_text(struct arena *ar, double bytes_per_s, double records_per_s)
-{
-	if (bytes_per_s >= 1)
-		return arena_printf(ar, "%s/s", UNITS_BYTES(rate_whole(bytes_per_s)));
-	if (bytes_per_s > 0)
-		return "under 1 B/s";
-	if (records_per_s >= 1)
-		return arena_printf(
-			ar, "%s/s", str_counted(ar, (uint64_t)rate_whole(records_per_s), "record"));
-	if (records_per_s > 0)
-		return "under 1 record/s";
-	return bytes_per_s < 0 ? NULL : "0 B/s";
-}
-
-/* `rate` may be NULL. */
-static const char *writes_text(struct check *ck, const char *fact, const char *rate)
-{
-	const char *effect = "The deletion stops these producers.";
-
-	if (cluster_auto_creates(ck->cl) == KNOW_PRESENT)
-		effect = "Stop the producers first, or they may recreate the topic at once.";
-	if (rate == NULL)
-		return arena_printf(ck->out.text, "%s. %s", fact, effect);
-	return arena_printf(ck->out.text, "%s (%s). %s", fact, rate, effect);
-}
-
-static bool is_active(const struct appraisal *ap, const char *topic)
-{
-	for (size_t i = 0; ap != NULL && i < ap->n_active; i++)
-		if (str_same(ap->active[i], topic))
-			return true;
-	return false;
-}
-
-/*
- * A producer may have started since the last sample. So a rate of 0 counts only if it includes the
- * ends that the appraisal's first round has read.
- */
-static bool is_still_idle(const struct check *ck, const struct topic *tp)
-{
-	if (ck->fa->ap->writes_again.ms == 0)
-		return false;
-	for (size_t i = 0; i < tp->n_parts; i++) {
-		const struct partition_log *log =
-			traffic_log(ck->cl->traffic, tp->name, tp->parts[i].id);
-
-		if (log == NULL || log_rate(log, WINDOW_RECENT) < 0 ||
-			gauge_has_risen(&log->written, WINDOW_RECENT))
-			return false;
-	}
-	return true;
-}
-
-static void check_writers(struct check *ck, const struct topic *tp)
-{
-	const struct appraisal *ap = ck->fa->ap;
-	struct deletion_checker *own = ck->own;
-	struct command_item *it = ck->item;
-	const char *rate = NULL;
-
-	it->bytes_per_s = rate_of_bytes(ck->cl, tp, NULL, WINDOW_RECENT).per_s;
-	it->records_per_s = rate_of_records(ck->cl, tp, NULL, WINDOW_RECENT).per_s;
-	it->has_rates = true;
-	it->newest = appraisal_newest(ap, tp->name);
-	if (it->newest.searched.ms)
-		it->newest.age += dur_longer(ck->fa->now.ms - it->newest.searched.ms, 0);
-	if (it->bytes_per_s > 0 || it->records_per_s > 0) {
-		rate = command_rate_text(ck->out.text, it->bytes_per_s, it->records_per_s);
-	} else if (!is_active(ap, tp->name)) {
-		ck->out.awaits_writes |= ap != NULL && ap->writes_pending && !is_still_idle(ck, tp);
-		return;
-	}
-	it->newest = (struct newest_record){ .state = NEWEST_FOUND, .age = 0 };
-	own->n_written++;
-	if (it->bytes_per_s > 0) {
-		own->n_with_bytes++;
-		own->bytes_per_s += it->bytes_per_s;
-	}
-	check_warn(ck, cluster_auto_creates(ck->cl) == KNOW_PRESENT ? "auto-create" : "last-writes",
-		"%s", writes_text(ck, "Still receives writes", rate))
-		->is_volatile = true;
-}
-
 static void check_tiered(struct check *ck, const struct topic *tp)
 {
 	enum know remote = topic_remote_data(ck->cl, tp);
@@ -405,6 +317,7 @@ static void check_standing(struct check *ck, const struct topic *tp, const struc
 static void check_topic(struct check *ck, const struct topic *tp)
 {
 	const struct deletion *de = ck->fa->ds ? deletions_find(ck->fa->ds, ck->item->name) : NULL;
+	struct deletion_checker *own = ck->own;
 
 	ck->item->has_rates = false;
 	ck->item->newest.state = NEWEST_UNKNOWN;
@@ -425,7 +338,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 		check_orphans(ck, tp);
 	}
 	check_tiered(ck, tp);
-	check_writers(ck, tp);
+	deletion_check_use(ck, &own->use, tp);
 }
 
 /* ---- all topics ---- */
@@ -489,94 +402,6 @@ static void check_strays(struct check *ck)
 	}
 }
 
-/* The topics that receive writes share one warning on the page. */
-static void sum_up_writers(struct check *ck)
-{
-	const struct deletion_checker *own = ck->own;
-	struct arena *ar = ck->out.text;
-	const char *rate = NULL;
-
-	if (own->n_with_bytes > 0)
-		rate = arena_printf(ar, "%s %s",
-			own->n_with_bytes == own->n_written ? "together" : "at least",
-			command_rate_text(ar, own->bytes_per_s, -1));
-	const char *text = writes_text(ck, "These topics still receive writes", rate);
-
-	for (size_t i = 0; i < ck->out.n; i++)
-		if (finding_rank(&ck->out.v[i]) == WARNS_OF_WRITES)
-			ck->out.v[i].text_of_many = text;
-}
-
-enum warning_rank finding_rank(const struct finding *fi)
-{
-	static const struct {
-		const char *kind;
-		enum warning_rank rank;
-	} ranks[] = {
-		{ "last-writes", WARNS_OF_WRITES },
-		{ "auto-create", WARNS_OF_WRITES },
-		{ "program-state", WARNS_OF_STATE },
-		{ "streams-state", WARNS_OF_STATE },
-		{ "compacted", WARNS_OF_STATE },
-		{ "needs-compaction", WARNS_OF_STATE },
-		{ "protected", WARNS_OF_STATE },
-		{ "reserved-name", WARNS_OF_STATE },
-		{ "last-writes-unknown", WARNS_OF_UNKNOWN_WRITES },
-		{ "consumer-groups", WARNS_OF_READERS },
-		{ "consumer-groups-unknown", WARNS_OF_READERS },
-	};
-
-	if (fi->severity != SEVERITY_WARNING)
-		return WARNS_OF_OTHER;
-	for (size_t i = 0; i < sizeof(ranks) / sizeof(*ranks); i++)
-		if (str_same(fi->kind, ranks[i].kind))
-			return ranks[i].rank;
-	return WARNS_OF_OTHER;
-}
-
-bool finding_shows_use(const struct finding *fi)
-{
-	return finding_rank(fi) == WARNS_OF_WRITES || finding_rank(fi) == WARNS_OF_STATE;
-}
-
-/* A question that is still open, or was never asked, is no warning. */
-static void say_open(struct check *ck, const char *kind, const char *question)
-{
-	check_info(ck, kind, "%s %s.", ck->fa->ap ? "Still checking" : "Not checked:", question);
-}
-
-static void check_writes(struct check *ck, const struct appraisal *ap)
-{
-	const struct deletion_checker *own = ck->own;
-	struct arena *ar = ck->out.text;
-	size_t n = ck->cm->n_items;
-
-	if (own->n_written == n && ap->n_active == 0) /* the rates have answered the question */
-		return;
-	if (!ap->writes_known && (ap->writes_pending || ck->fa->ap == NULL))
-		say_open(ck, "last-writes-unknown", appraisal_writes_question(ap, n));
-	else if (!ap->writes_known)
-		check_warn(ck, "last-writes-unknown", "%s", appraisal_writes_unknown(ar, ap, n));
-	else if (ap->n_active + own->n_written == 0)
-		check_info(ck, "no-writes", "%s", appraisal_no_writes(ar, n));
-}
-
-static void check_groups(struct check *ck, const struct appraisal *ap)
-{
-	size_t n = ck->cm->n_items;
-	const char *found = appraisal_groups_found(ck->out.text, ap, n);
-	const char *unknown = appraisal_groups_unknown(ck->out.text, ap, n);
-
-	if (ap->n_groups > 0)
-		check_warn(ck, "consumer-groups", "%s", found);
-	if (!ap->groups_known && (ap->groups_pending || ck->fa->ap == NULL))
-		say_open(ck, "consumer-groups-unknown", appraisal_groups_question(n));
-	else if (unknown != NULL)
-		check_warn(ck, "consumer-groups-unknown", "%s", unknown);
-	else if (ap->n_groups == 0)
-		check_info(ck, "no-consumer-groups", "%s", found);
-}
-
 static int entry_cmp(const void *a, const void *b)
 {
 	const struct zk_move *x = a, *y = b;
@@ -609,8 +434,6 @@ static void check_limits(struct check *ck)
 
 void deletion_check(struct check *ck, void (*check_way)(struct check *, enum topic_standing))
 {
-	static const struct appraisal not_queried;
-	const struct appraisal *ap = ck->fa->ap != NULL ? ck->fa->ap : &not_queried;
 	struct deletion_checker own = { .check_way = check_way };
 
 	if (ck->cm->n_items == 0) {
@@ -628,7 +451,6 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 		check_warn(ck, "auto-create-enabled",
 			"auto.create.topics.enable is on: a client that asks for a deleted topic "
 			"can create it again, empty and with default settings.");
-	check_groups(ck, ap);
 	if (ck->out.words.cluster != NULL)
 		check_info(ck, "many-topics",
 			"More than %u topics or %u %% of the partitions, so you confirm the "
@@ -641,8 +463,7 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 	}
 	ck->own = &own;
 	check_items(ck, check_topic, "All selected topics are already queued for deletion.");
-	sum_up_writers(ck);
-	check_writes(ck, ap);
+	deletion_sum_up_use(ck, &own.use);
 	ck->own = NULL;
 	mem_free(&own.entries);
 }

@@ -190,10 +190,13 @@ static void check_dir_moves(struct check *ck, const struct topic *tp, const stru
 static void check_effects(struct check *ck, const struct topic *tp, const struct partition *pt)
 {
 	if (cluster_replica_is_refused(ck->cl, pt->ids[0], tp->name, pt->id))
-		check_warn(ck, "preferred-refused",
-			"Broker %d doesn't use its replica (offset lag -1). Electing it can stop "
-			"producers.",
-			pt->ids[0]);
+		check_harm(ck, HARM_OUTAGE, "preferred-refused",
+			arena_printf(ck->out.text,
+				"Broker %d doesn't use its replica (offset lag -1). Electing it "
+				"can "
+				"stop producers.",
+				pt->ids[0]));
+	election_check_harms(ck, ck->own);
 	if ((pt->flags & PT_UNDER_MIN) && !(pt->flags & PT_OFFLINE))
 		check_warn(ck, "under-min-isr",
 			"Already under min ISR, which stops %s. The election doesn't change that.",
@@ -219,11 +222,15 @@ static void check_partition(struct check *ck, const struct topic *tp)
 
 static void check(struct check *ck)
 {
+	struct broker_defaults *defaults = defaults_new(ck->cl);
+
+	ck->own = defaults;
 	check_controller(ck, "elect the leaders");
 	check_items(ck, check_partition,
 		"No leader would change. Each partition has its preferred leader already, or is "
 		"left out.");
-	election_check_defaults(ck);
+	election_check_differences(ck, defaults);
+	defaults_free(&defaults);
 }
 
 static const char *evidence(
@@ -255,6 +262,7 @@ const struct command_ops command_elect_leaders = {
 	.danger = DANGER_REVERSIBLE,
 	.api = REQUEST_ELECT_LEADERS,
 	.group = 500,
+	.is_separable = true,
 	.refreshes = ASK_METADATA | ASK_TOPICS,
 	.view = "topics",
 	.noun = "leader",

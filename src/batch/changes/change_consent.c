@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "change_consent.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/strset.h"
+#include "core/pattern/pattern.h"
+
+void consent_put_options(
+	const struct batch_change *bc, const struct harms *refused, struct strbuf *out)
+{
+	if (harms_put_options(refused, out))
+		return;
+	batch_note(bc->job,
+		"PATTERN must match the %s that would stop working. To list them, run the command "
+		"without --execute, and add: --json | jq -r '.items[] | select(.harms.outage) | "
+		".topic'",
+		str_counted(bc->cm->text, harms_count(refused, HARM_OUTAGE), "topic"));
+}
+
+void consent_advise(const struct batch_change *bc)
+{
+	const struct findings *fs = &bc->op->change->findings;
+	SCOPED_STRBUF(options);
+
+	if (fs->n_errors > 0 || harms_is_empty(&fs->refused))
+		return;
+	consent_put_options(bc, &fs->refused, &options);
+	if (bc->is_refused)
+		batch_note(bc->job, "To accept the harm, add:%s", options.s);
+	else
+		batch_note(bc->job,
+			"kafops left out each %s that would do harm. To accept it, add:%s",
+			bc->cm->ops->noun, options.s);
+}
+
+void consent_warn_unused(const struct batch_change *bc)
+{
+	const struct command *cm = bc->cm;
+	struct strset topics = { 0 };
+	SCOPED_STRBUF(part);
+
+	if (!bc->consent.pattern)
+		return;
+	const char **names = mem_array(cm->n_items + cm->n_left_out + 1, sizeof(*names));
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		names[i] = cm->items[i].topic;
+	for (size_t i = 0; i < cm->n_left_out; i++)
+		names[cm->n_items + i] = cm->left_out[i].topic;
+	strset_fill(&topics, names, cm->n_items + cm->n_left_out);
+	bool is_unused = pattern_find_unmatched(
+		bc->consent.pattern, (const char *const *)topics.v, topics.n, &part);
+
+	/* A script may give the same value to safe-to-stop, which knows more than topics. */
+	if (is_unused && !strchr(part.s, ':'))
+		batch_warn(bc->job,
+			"warning: --accept %s matches no topic of this change. Check its spelling.",
+			STR_QUOTE(part.s, 80));
+	strset_fini(&topics);
+	mem_free(&names);
+}
+
+void consent_put_harms(const struct batch_change *bc, const struct command_item *it, json_t *out)
+{
+	const struct findings *fs = &bc->op->change->findings;
+	size_t n;
+
+	if (harms_is_empty(&fs->harms))
+		return;
+	const struct finding *v = findings_about(fs, SEVERITY_WARNING, it->name, &n);
+	json_t *harms = json_object();
+
+	for (size_t i = 0; i < n; i++)
+		if (v[i].harm != HARM_NONE)
+			json_put(harms, harm_name(v[i].harm), json_text(v[i].kind));
+	if (json_object_size(harms) > 0)
+		json_put(out, "harms", harms);
+	else
+		json_decref(harms);
+}
