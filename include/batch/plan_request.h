@@ -5,7 +5,7 @@
 
 #include "batch/job.h"
 #include "core/goals/goal.h"
-#include "core/reassign/plan_check.h"
+#include "core/reassign/plan_harms.h"
 #include "core/throttles/lag_limit.h"
 
 struct plan_request {
@@ -25,6 +25,8 @@ struct plan_request *plan_request_new(const struct options *opt, struct err *err
 void plan_request_free(struct plan_request **pp);
 /* Makes and checks the plan. Returns false if the cluster wasn't read, or no topic matches. */
 bool plan_request_check(struct plan_request *rq, struct batch_job *job);
+/* The options that accept these harms. If they have a placeholder, a note says how to fill it. */
+const char *plan_consent_options(struct batch_job *job, const struct harms *harms);
 
 /*
  * Sets the number of items. A table has the entries that change, and then the others that have a

@@ -283,3 +283,16 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	rq->ck = plan_check_new(rq->plan, &rq->facts);
 	return count_losses(rq->ck, job);
 }
+
+const char *plan_consent_options(struct batch_job *job, const struct harms *harms)
+{
+	SCOPED_STRBUF(options);
+
+	if (!harms_put_options(harms, &options))
+		batch_note(job,
+			"There are more than %d names to accept. To print PATTERN, add: --json | "
+			"jq "
+			"-r '[.findings[].accept | values] | unique | join(\",\")'",
+			HARM_NAMES_LISTED);
+	return strbuf_to_arena(&options, job->ar);
+}

@@ -90,6 +90,7 @@ libcore_a_SOURCES = \
 	include/core/rates/full_dirs.h \
 	include/core/rates/rates.h \
 	include/core/reassign/forecast.h \
+	include/core/reassign/leader_outage.h \
 	include/core/reassign/measures.h \
 	include/core/reassign/plan.h \
 	include/core/reassign/plan_cell.h \
@@ -98,6 +99,7 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_edit.h \
 	include/core/reassign/plan_facts.h \
 	include/core/reassign/plan_goal.h \
+	include/core/reassign/plan_harms.h \
 	include/core/reassign/plan_json.h \
 	include/core/reassign/plan_layout.h \
 	include/core/reassign/plan_loss.h \
@@ -382,11 +384,13 @@ libcore_a_SOURCES = \
 	src/core/reassign/check/plan_check_defaults.c \
 	src/core/reassign/check/plan_check_entry.c \
 	src/core/reassign/check/plan_check_goal.c \
+	src/core/reassign/check/plan_check_harms.c \
 	src/core/reassign/check/plan_check_impl.h \
 	src/core/reassign/check/plan_check_kinds.def \
 	src/core/reassign/check/plan_check_layout.c \
 	src/core/reassign/check/plan_check_loads.c \
 	src/core/reassign/check/plan_check_min_isr.c \
+	src/core/reassign/check/plan_check_protection.c \
 	src/core/reassign/check/plan_check_report.c \
 	src/core/reassign/check/plan_check_row.c \
 	src/core/reassign/check/plan_check_throttle.c \
@@ -398,6 +402,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/json/plan_json_reader.c \
 	src/core/reassign/json/plan_json_reader.h \
 	src/core/reassign/json/plan_json_write.c \
+	src/core/reassign/leader_outage.c \
 	src/core/reassign/measures.c \
 	src/core/reassign/plan.c \
 	src/core/reassign/plan_cell.c \

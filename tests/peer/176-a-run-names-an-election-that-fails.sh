@@ -12,29 +12,29 @@ brokers_with '{
     brokers: {"1": {}, "2": {}, "3": {}, "4": {}},
     settings: ({"log.retention.hours": "168", "log.retention.bytes": "-1", "log.cleanup.policy": "delete"}
         | map_values({value: .})),
-    topics: ({refused: {}, shortened: {}, unpreferred: {replicas: [3, 2, 1], leader: 1}}
+    topics: ({usual: {}, unpreferred: {replicas: [3, 2, 1], leader: 1}}
         | map_values({partitions: {"0": ({replicas: [1, 2, 3], size: 6000000, end: 600} + .)}}))
 }'
-jq -n '{partitions: [("refused", "shortened", "unpreferred") | {topic: ., partition: 0, replicas: [2, 3, 4]}]}' \
+jq -n '{partitions: [("usual", "unpreferred") | {topic: ., partition: 0, replicas: [2, 3, 4]}]}' \
     >plan.json
 
-names_each_lost_election() { [ "$(grep -c '^kafops: .*The early election got no answer' run.out)" = 3 ]; }
+names_each_lost_election() { [ "$(grep -c '^kafops: .*The early election got no answer' run.out)" = 2 ]; }
 error_of() { jq -r --arg topic "$1" '.items[] | select(.topic == $topic).error' cancel.json; }
 
 inject '{request: "elect", drop: true}'
-alone reassign --reassignment-json-file plan.json --operate --execute --expect-partitions 3 >run.out 2>&1 &
+alone reassign --reassignment-json-file plan.json --operate --execute --expect-partitions 2 >run.out 2>&1 &
 ok 'a run names an early election that has no answer' poll names_each_lost_election
 given '{topics: {"*": {partitions: {"0": {leader: 2}}}}}' # the controller executes it late
 
 no_faults
-inject '{request: "elect", fail: 31}'
+forget_requests
 given '{topics: {"*": {partitions: {"0": {epoch: 5}}}}}' # as after Kafka's cancel
-given '{topics: {shortened: {partitions: {"0": {logs: {"1": {size: 1000000, start: 484}}}}}}}'
-cancel() { alone reassign --operate --execute --cancel --expect-partitions 3 --timeout 60 --json >cancel.json; }
-ok "a refused election doesn't fail the cancel" cancel
-ok '... which says who leads' grep -q 'broker 2 leads instead of broker 1. The election failed' <(error_of refused)
-ok 'a cancel sees that the old leader has just lost records' grep -q 'may not be safe' <(error_of shortened)
-ok "a cancel names a leader that it can't return" grep -q "broker 2 leads. The old leader wasn't" \
-    <(error_of unpreferred)
+cancel() { alone reassign --operate --execute --cancel --expect-partitions 2 --timeout 60 --json >cancel.json; }
+ok 'the preview of a cancel says that the leaders stay' \
+    grep -q 'leader of 2 partitions.*kafops elect' <(alone reassign --cancel --json)
+ok 'the cancel works' cancel
+is '... and elects no leader' "$(requests 'change elect')" 0
+ok '... but names the command' grep -q 'broker 2 still leads. To make broker 1 the leader, use kafops elect' <(error_of usual)
+ok '... and the preferred leader, also if it did not lead' grep -q 'To make broker 3 the leader' <(error_of unpreferred)
 poll grep -q 'Ended with' run.out
 done_testing

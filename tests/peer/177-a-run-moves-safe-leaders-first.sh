@@ -23,7 +23,7 @@ brokers_with '{
 }'
 jq -n '{partitions: [("equal", "smaller", "short", "behind", "listener", "tiny")
     | {topic: ., partition: 0, replicas: [if . == "listener" then 3 else 2 end, 4]}]}' >plan.json
-plan=(--reassignment-json-file plan.json --accept-data-loss)
+plan=(--reassignment-json-file plan.json --accept-data-loss --accept listener:TLS)
 
 note() { answer_of '[.findings[] | select(.kind == "early-leaders") | .text]' reassign "${plan[@]}" "$@"; }
 elected() { grep ' change elect ' "$scratch/requests" | grep -oE '[a-z]+=[0-9]' | sort | xargs; }
@@ -39,5 +39,5 @@ ok 'the run elects the successors that have all records' poll has_elected 'equal
 given '{topics: {"*": {partitions: {"0": {epoch: 1}}}}}' # as after Kafka's cancel
 must alone reassign --operate --execute --cancel --expect-partitions 6
 poll has_ended
-is 'it elects no other, and the cancel elects the old leaders' "$(elected)" 'equal=1 equal=2 smaller=1 smaller=2'
+is 'it elects no other, and the cancel elects none' "$(elected)" 'equal=2 smaller=2'
 done_testing

@@ -321,6 +321,7 @@ def run(version):
         kinds.remove("new-replica-blocked")  # only up to Kafka 2.6
         kinds.remove("throttle-unreadable")  # a limit of kafops, not of Kafka
         kinds.remove("data-loss")  # see records/moves.py
+        kinds -= {"less-protection", "isr-dropped"}  # it takes a further failure to show these
         if version < "3.7":
             kinds.remove("outage")
         kinds -= {"dir-cordoned", "broker-cordoned"}  # only on KRaft, see e2e/850

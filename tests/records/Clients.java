@@ -58,6 +58,10 @@ public class Clients {
                 edits.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
             ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
             return admin.incrementalAlterConfigs(Map.of(resource, edits)).all().get();
+        case "configure-broker":
+            AlterConfigOp edit = new AlterConfigOp(new ConfigEntry(args.get(0), args.get(1)), AlterConfigOp.OpType.SET);
+            ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, name);
+            return admin.incrementalAlterConfigs(Map.of(broker, List.of(edit))).all().get();
         case "reassign":
             NewPartitionReassignment target = new NewPartitionReassignment(numbers(args));
             return admin.alterPartitionReassignments(Map.of(partition(name, "0"), Optional.of(target))).all().get();

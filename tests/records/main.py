@@ -134,7 +134,9 @@ def run_moves(version, seed, numbers):
     changes = [Change(make) for make in moves.CHANGES]
     histories = [moves.MoveHistory(seed, number, changes[number % len(changes)])
                  for number in map(int, numbers)]
-    phase("moves", histories, moves.MoveHistory.play, MOVE_THREADS)
+    alone = [history for history in histories if history.change.make in moves.ALONE]
+    phase("moves", [one for one in histories if one not in alone], moves.MoveHistory.play, MOVE_THREADS)
+    phase("moves that change a broker", alone, moves.MoveHistory.play, 1)
     return report(version, seed, histories)
 
 

@@ -202,10 +202,37 @@ def cancelled_drain(trial):
     reader_gets_all("meanwhile")
     if not trial.twin:
         trial.check("early election: a broker that keeps less doesn't lead", java("leader", trial.name) == 1)
+    leader = java("leader", trial.name)
     trial.kafops("reassign", "--cancel", started.items[0]["run"], "--expect-partitions", 1,
                  "--operate", "--execute")
-    wait("the old leader", lambda: java("leader", trial.name) == 1)
+    wait("the old replicas", lambda: java("replicas", trial.name) == [1, trial.target])
+    trial.check("cancel: the leader stays", java("leader", trial.name) == leader)
     reader_gets_all("afterwards")
+
+
+def lowered_during_copy(trial):
+    """Broker 2 gets a lower retention while it receives a slow copy. No other history may run meanwhile."""
+    trial.setting, trial.target = "retention.bytes", 2
+    if trial.twin == "twin on an equal broker":
+        trial.twin = "twin with its own value"
+    trial.create(1)
+    trial.fill()
+    run = trial.execute(*trial.plan("--to", 2), "--throttle", 2, "--detach").items[0]["run"]
+    wait("the move", lambda: len(java("replicas", trial.name)) == 2)
+    java("configure-broker", 2, "log.retention.bytes", 400)
+    try:
+        trial.kafops("wait", "--until", "moved", "--topic", trial.name, "--for", "20s")
+        trial.kafops("reassign", "--control", run, "--throttle", "10MB", "--operate", "--execute")
+        trial.kafops("wait", "--until", "moved", "--topic", trial.name, "--for", "60s")
+        await_retention(f"{trial.name}-after", [2])
+        report = trial.kafops("reassign", "--report", run)
+        trial.check("a loss during a copy: the reader gets every record",
+                    trial.reader.gets("earliest") == trial.before)
+        trial.check("a loss during a copy: only a twin moves, and is verified",
+                    java("replicas", trial.name) == [2 if trial.twin else 1]
+                    and ("Done, and verified" in report.text) == bool(trial.twin), report.text)
+    finally:
+        java("configure-broker", 2, "log.retention.bytes", -1)
 
 
 def undo(trial):
@@ -216,4 +243,5 @@ def undo(trial):
     trial.run("--undo", away.items[0]["run"])
 
 
-CHANGES = [undo, move, election, drain, add_replica, demotion, cancelled_drain]
+CHANGES = [undo, move, election, drain, add_replica, demotion, cancelled_drain, lowered_during_copy]
+ALONE = [lowered_during_copy]

@@ -144,6 +144,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_wall.c \
 	tests/unit/view/test_partition_list.c \
 	tests/unit/view/test_plan_form.c \
+	tests/unit/view/test_plan_harms.c \
 	tests/unit/view/test_plan_rows.c \
 	tests/unit/view/test_preview_list.c \
 	tests/unit/view/test_query.c \

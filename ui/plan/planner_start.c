@@ -5,7 +5,6 @@
 #include "core/change/unsent.h"
 #include "core/reassign/forecast.h"
 #include "core/reassign/plan_loss.h"
-#include "core/reassign/plan_outage.h"
 #include "planner_parts.h"
 
 /* Making a run reads every partition, so a key in the throttle keeps the run. */
@@ -33,6 +32,7 @@ static void prepare(struct console *co)
 	struct command_facts names = operate_facts(&co->world.op);
 	struct plan_totals totals = plan_check_totals(plan->ed->check);
 
+	settings.plan.accept = plan_form_accepted(plan);
 	if (settings.plan.within > 0) {
 		int64_t rate = forecast_of_traffic(plan->ed->check, co->ar).throttle;
 
@@ -72,14 +72,22 @@ void planner_start_update(struct console *co)
 
 /* ---- the cursor ---- */
 
+static bool go_to_empty_box(struct console *co)
+{
+	const struct plan_check *ck = co->planner->form.ed->check;
+
+	for (int id = BOX_PROTECTION; id <= BOX_OUTAGE; id++)
+		if (plan_lacks_consent(ck, start_form_harm(id)) && planner_go_to_field(co, id))
+			return true;
+	return false;
+}
+
 /* A box that accepts the error comes before the error itself. */
 static void go_to_error(struct console *co)
 {
 	const struct table *tb = screen_table(screens_top(&co->st));
 
-	if (!co->planner->form.fa.accepts_loss && planner_go_to_field(co, BOX_LOSS))
-		return;
-	if (!co->planner->form.accepted && planner_go_to_field(co, BOX_OUTAGE))
+	if (go_to_empty_box(co))
 		return;
 	for (size_t i = 0; i < tb->n_rows; i++)
 		if (str_starts(tb->key(tb, i), START_ROW_FIRST_FINDING))
@@ -98,15 +106,13 @@ bool planner_show_lack(struct console *co)
 	struct plan_totals totals = plan_check_totals(form->ed->check);
 	enum start_field next = start_form_next(form);
 
-	if (totals.n_errors > 0) {
+	if (!plan_has_other_errors(form->ed->check) && go_to_empty_box(co)) {
+		console_say(co, true, "Press Space to accept that, or Esc to edit the plan.");
+	} else if (totals.n_errors > 0) {
 		go_to_error(co);
 		console_say(co, true, "The plan has errors. Fix them first.");
 	} else if (totals.n_changed == 0) {
 		console_say(co, false, "There is nothing to run. Press Esc to go back.");
-	} else if (next == BOX_FEWER) {
-		planner_go_to_field(co, BOX_FEWER);
-		console_say(
-			co, true, "Press Space to accept fewer replicas, or Esc to edit the plan.");
 	} else if (next != TEXT_CONFIRM) {
 		planner_go_to_field(co, (int)next);
 		console_say(co, false, "This field needs a valid value first.");
@@ -144,7 +150,7 @@ void planner_open_start(struct console *co)
 		return;
 	if (plan_check_totals(form->ed->check).n_errors > 0)
 		go_to_error(co);
-	else if (!start_form_needs_throttle(form) && !planner_go_to_field(co, BOX_FEWER))
+	else if (!start_form_needs_throttle(form))
 		go_to_end(co);
 }
 
@@ -173,17 +179,10 @@ void planner_edit_start(struct console *co, struct form_edit edit)
 	start_form_type(form, TEXT_CONFIRM, "");
 	if (edit.id == BOX_ADDITIONAL)
 		co->runs->form.is_additional = edit.is_checked;
-	else if (edit.id == BOX_FEWER)
-		form->start.n_shrunk_accepted =
-			edit.is_checked ? plan_edit_count_shrunk(form->ed) : 0;
-	else if (edit.id == BOX_LOSS)
-		plan_form_accept_loss(form, edit.is_checked);
-	else if (edit.id != BOX_OUTAGE)
-		start_form_type(form, edit.id, edit.text);
-	else if (edit.is_checked)
-		plan_form_accept(form, plan_outages_of(form->ed->check, co->ar).accept);
+	else if (start_form_harm(edit.id) != HARM_NONE)
+		plan_form_confirm(form, start_form_harm(edit.id), edit.is_checked);
 	else
-		plan_form_accept(form, NULL);
+		start_form_type(form, edit.id, edit.text);
 	planner_keep_draft(co);
 	prepare(co);
 }

@@ -84,6 +84,7 @@ struct need {
 	dur_ms every;   /* between two rounds; 0: only in rounds that begin for another reason */
 	bool is_urgent; /* its polls have the highest pace, even in the background */
 	mono_ms sizes_from;    /* log dirs that were requested earlier are due at once */
+	mono_ms settings_from; /* the same for the brokers' settings */
 	mono_ms metadata_from; /* the same for all partitions, for evidence_since */
 	mono_ms deadline;      /* of the searches for NEED_NEWEST_RECORDS */
 

@@ -18,7 +18,8 @@ struct plan_entry {
 	const int32_t *from;     /* the replicas when the plan was made; NULL if unknown */
 	int32_t partition;
 	uint16_t n_replicas, n_from;
-	uint32_t line, column; /* in the file, from 1; 0 if the entry isn't from a file */
+	uint32_t line, column : 31; /* in the file, from 1; 0 if the entry isn't from a file */
+	bool is_by_hand : 1;        /* no goal has chosen its brokers. No file stores this */
 };
 
 struct plan_finding {
@@ -31,6 +32,7 @@ struct plan_finding {
 	const char *brief; /* a few words for a row of the form: "broker 2 twice"; may be NULL */
 	size_t n_staying;  /* replicas that a drain leaves on `broker`, as the text explains */
 	const char *run;   /* the id of a run that the plan would undo; NULL: none */
+	const char *accepted_as; /* the name that --accept must match; NULL: none */
 };
 
 /* What a plan is for. Files store only the text, and plan_goal_read derives the rest from it. */

@@ -95,9 +95,6 @@ bool plan_edit_entry(const struct plan_editor *ed, struct plan_key key, struct a
 /* The first error of the reader or the goal that still counts, or NULL. A file can't hold it. */
 const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed);
 
-/* Counts the partitions that get fewer replicas than today, although no goal requested that. */
-size_t plan_edit_count_shrunk(const struct plan_editor *ed);
-
 /*
  * A new plan for adding the goal `next`. It has the present entries, and those warnings and notes
  * of the earlier goals that still count.

@@ -22,7 +22,7 @@ struct plan_settings {
 	uint32_t parallel;              /* 0: RUN_PARALLEL, without nearly empty partitions */
 	bool is_throttle_given, is_dir_throttle_given; /* by an option, even as "none" */
 	bool reuses_old_copies;
-	const char *accept; /* a pattern of the topics that a move may stop; NULL: none */
+	const char *accept; /* the value of --accept; NULL: none */
 	/* As typed; NULL: none. Both vary `throttle`, and need it. */
 	const char *timetable, *give_way;
 	const char *zone; /* of the timetable; NULL: this host's */
@@ -37,8 +37,9 @@ struct plan_facts {
 
 	bool is_throttle_pending; /* the console will ask for it, so its lack is no finding */
 	bool is_preview;          /* no offsets are read, so a loss that needs them is a warning */
-	bool accepts_loss;        /* of the records that the new brokers delete */
-	bool has_no_early_election; /* --no-elect or --no-wait: each leader sends its copies */
+	bool accepts_loss;        /* --accept-data-loss */
+	bool has_no_early_election;    /* --no-elect or --no-wait: each leader sends its copies */
+	const struct harms *confirmed; /* by the boxes of the console; may be NULL */
 };
 
 /* What a finding calls a setting. */
@@ -79,7 +80,7 @@ bool plan_read_pacing(const char *timetable, const char *give_way, struct err *e
 bool plan_check_pacing(const struct plan_settings *settings, struct err *err);
 /* Without a timetable, it has only the throttle. `now` {0}: the zone doesn't matter. */
 struct timetable plan_timetable(const struct plan_settings *settings, wall_ms now);
-/* Compiles `accept`. NULL: no outage is accepted. */
+/* Compiles `accept`. NULL: there is none. */
 struct pattern *plan_accepted_new(const struct plan_settings *settings);
 int plan_fill_percent(const struct plan_facts *fa);
 /* If the broker and the settings both give a size, the size that leaves less room counts. */

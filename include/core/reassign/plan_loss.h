@@ -15,13 +15,9 @@ struct plan_loss {
 struct plan_losses {
 	struct plan_loss *v; /* in the arena */
 	size_t n;
-	bool is_accepted;
 };
 
 struct plan_losses plan_losses_of(const struct plan_check *ck, struct arena *ar);
-size_t plan_losing_partitions(const struct plan_check *ck);
-/* Whether the loss is accepted or not. */
-bool plan_has_other_errors(const struct plan_check *ck);
 /* A topic may lose records, and its config hasn't arrived yet. */
 bool plan_awaits_configs(const struct plan_check *ck);
 /* The check must run again after a round with the need that follows. */

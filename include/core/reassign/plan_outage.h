@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The topics that a plan stops during their copy, and how to avoid or accept that. Pure. */
+/* The topics that a plan stops during their copy, and how to avoid that. Pure. */
 #ifndef CORE_REASSIGN_PLAN_OUTAGE_H
 #define CORE_REASSIGN_PLAN_OUTAGE_H
 
@@ -15,7 +15,6 @@ struct plan_outage {
 struct plan_outages {
 	struct plan_outage *v;
 	size_t n;
-	const char *accept; /* a pattern for all of them; NULL: all are accepted already */
 };
 
 /* All lists and texts are in `ar`. */

@@ -56,7 +56,7 @@ struct run_part {
 	bool has_arrived;     /* the replica list has been as planned */
 	bool reuses_old_copy; /* the check has accepted an old copy on a target */
 	bool accepts_loss;    /* the operator has accepted that its topic loses records */
-	/* The run may have moved the leader from the first original replica, before the copy. */
+	/* The run may have moved the leader before the end of the copy. */
 	bool has_moved_leader;
 };
 
@@ -177,6 +177,7 @@ struct run {
 	bool only_cancels;           /* from run_new_cancel */
 	bool refuses_outages;        /* unless accepted; false in runs before version 6 */
 	bool refuses_losses;         /* the same for lost records, and version 9 */
+	bool refuses_leaders;        /* the same for leaders that stop clients, and version 10 */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
 	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
 	bool is_unconfirmed;    /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */

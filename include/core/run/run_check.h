@@ -19,7 +19,8 @@ void run_check_start(
  * is moving between brokers or log dirs, or hasn't ended in an open run: `replicas` is what it
  * returns to. An error about a partition refuses only this partition. The caller frees the plan.
  * Kinds: "no-original", "deleting", "below-min-isr", "dead-original", "out-of-sync",
- * "cleaning-off", "dir-offline", "order-unknown", "data-stays", "old-kafka", "no-zookeeper".
+ * "cleaning-off", "dir-offline", "order-unknown", "data-stays", "old-kafka", "no-zookeeper",
+ * "leaders-stay".
  */
 struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa);
 

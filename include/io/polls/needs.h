@@ -30,6 +30,7 @@ struct needs {
 	unsigned often;              /* ASK_* of what is on view */
 	mono_ms quiet_from;          /* cluster_quiet_from */
 	mono_ms sizes_from;          /* log dirs that were requested earlier are due at once */
+	mono_ms settings_from;       /* the same for the brokers' settings */
 	mono_ms metadata_from;       /* the same for Metadata of all topics */
 	mono_ms question;            /* when a verdict was requested; it needs the peers too */
 	bool has_controller;         /* ZooKeeper names it, and knows it earlier than Metadata */

@@ -17,7 +17,6 @@ struct plan_line {
 		LINE_FACT,
 		LINE_ADVICE,  /* this and the following are about the errors */
 		LINE_COMMAND, /* for a shell, so it isn't wrapped */
-		LINE_OPTION   /* the console has a key for it */
 	} role;
 	struct cell bars; /* `text` with its shapes, if it has bars */
 };

@@ -5,6 +5,7 @@
 
 #include "core/goals/goal.h"
 #include "core/reassign/plan_draft.h"
+#include "core/reassign/plan_harms.h"
 #include "core/run/run_list.h"
 #include "view/list/view.h"
 #include "view/plans/goal_form.h"
@@ -21,7 +22,7 @@ struct copy_sizes {
 	struct copy_size {
 		struct plan_key row; /* borrows its topic from the plan */
 		int64_t bytes;
-	} *v; /* in the order of the plan */
+	} * v; /* in the order of the plan */
 	size_t n;
 	bool has_unknown;
 };
@@ -42,10 +43,12 @@ struct plan_form {
 	char path[VIEW_ARG_MAX];  /* of the file that it was loaded from or saved to; may be "" */
 	struct strset topics;     /* the scope that it was made with */
 	struct err draft_error;   /* why the draft lacks the last edits */
-	struct plan_progress progress;         /* at the last whole check */
-	char *accepted, *timetable, *give_way; /* own these texts of fa.settings */
-	size_t n_losses_accepted;              /* partitions, with fa.accepts_loss */
-	struct need_list offsets;              /* that count the losses, as of `offsets_version` */
+	struct plan_progress progress; /* at the last whole check */
+	char *timetable, *give_way;    /* own these texts of fa.settings */
+	struct harms confirmed;        /* by the boxes of the page Start */
+	size_t n_confirmed[HARMS];     /* the partitions that each box showed then */
+	struct strbuf accepted;        /* a pattern of the confirmed outages, for draft and run */
+	struct need_list offsets;      /* that count the losses, as of `offsets_version` */
 	uint64_t offsets_version;
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
@@ -77,10 +80,13 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 /* Sets the timetable, or else the groups to give way to. NULL: none. */
 bool plan_form_set_pacing(
 	struct plan_form *form, bool is_timetable, const char *text, struct err *err);
-/* Copies the pattern of the topics that this plan may stop. NULL: none. */
-void plan_form_accept(struct plan_form *form, const char *pattern);
-/* The consent ends with an edit, or when more partitions lose records. No draft keeps it. */
-void plan_form_accept_loss(struct plan_form *form, bool accepts);
+/*
+ * Checks or clears the box of a harm. An outage stays confirmed for its topics, also in the draft.
+ * The other consents end with an edit, or when more partitions have that harm.
+ */
+void plan_form_confirm(struct plan_form *form, enum harm harm, bool is_confirmed);
+/* The --accept of the plan's run. NULL: none. */
+const char *plan_form_accepted(const struct plan_form *form);
 /* Call this after a step that changed `n` partitions. */
 void plan_form_edited(struct plan_form *form, size_t n);
 /* Follows the cluster. Checks a plan that is shown in slices, and returns true if more are due.

@@ -3,6 +3,7 @@
 #ifndef VIEW_PLANS_START_FORM_H
 #define VIEW_PLANS_START_FORM_H
 
+#include "core/harm/harm.h"
 #include "view/plans/goal_form.h"
 
 /* The ids of the fields. */
@@ -12,7 +13,7 @@ enum start_field {
 	TEXT_TIMETABLE,
 	TEXT_GIVE_WAY,
 	TEXT_CONFIRM,
-	BOX_FEWER,
+	BOX_PROTECTION,
 	BOX_LOSS,
 	BOX_OUTAGE,
 	BOX_ADDITIONAL,
@@ -32,8 +33,7 @@ struct start_text {
 /* Cleared for each plan. */
 struct start_form {
 	struct start_text texts[START_TEXTS];
-	bool is_proposed;         /* the throttle, from measured copies */
-	size_t n_shrunk_accepted; /* partitions, when the operator checked BOX_FEWER */
+	bool is_proposed; /* the throttle, from measured copies */
 };
 
 /* Fills the empty fields from the plan's settings. */
@@ -42,7 +42,9 @@ const struct start_text *start_form_text(const struct plan_form *form, enum star
 /* A change of any other field clears the confirmation. */
 void start_form_type(struct plan_form *form, enum start_field id, const char *text);
 bool start_form_needs_throttle(const struct plan_form *form);
-/* The first field that needs a value, a correction or a check. The last one is TEXT_CONFIRM. */
+/* The first field that needs a value or a correction. The last one is TEXT_CONFIRM. */
 enum start_field start_form_next(const struct plan_form *form);
+/* The harm that a box accepts. HARM_NONE for any other field. */
+enum harm start_form_harm(int id);
 
 #endif

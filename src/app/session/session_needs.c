@@ -308,8 +308,11 @@ void session_declare(struct session *ss, const void *owner, struct need_list *ne
 		return;
 	if (!li->rounds.begun.ms && needs_have(declared, NEEDS_OF_FULL_ROUNDS))
 		li->rounds.begun = clock_mono();
-	for (size_t i = 0; i < declared->n; i++)
+	for (size_t i = 0; i < declared->n; i++) {
 		li->needs.sizes_from = mono_latest(li->needs.sizes_from, declared->v[i].sizes_from);
+		li->needs.settings_from =
+			mono_latest(li->needs.settings_from, declared->v[i].settings_from);
+	}
 	li->rounds.has_due_activity = activity_is_due(session_cluster(ss), declared);
 	need_partitions(li, declared);
 	need_marks(&li->needs, declared);

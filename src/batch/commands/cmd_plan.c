@@ -5,6 +5,7 @@
 #include "app/planfile.h"
 #include "base/utf8.h"
 #include "batch/plan_request.h"
+#include "core/pattern/pattern.h"
 #include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "view/plans/forecast_text.h"
@@ -153,6 +154,16 @@ struct finding_list {
 	size_t n;
 };
 
+static json_t *accept_json(const char *name)
+{
+	SCOPED_STRBUF(pattern);
+
+	if (!name)
+		return json_null();
+	pattern_add_topic(&pattern, name);
+	return json_text(pattern.s);
+}
+
 static bool put_finding(const struct plan_finding *finding, void *ctx)
 {
 	struct finding_list *list = ctx;
@@ -166,6 +177,7 @@ static bool put_finding(const struct plan_finding *finding, void *ctx)
 	json_put(object, "line", batch_count(finding->line > 0, finding->line));
 	json_put(object, "column", batch_count(finding->column > 0, finding->column));
 	json_put(object, "text", json_text(finding->text));
+	json_put(object, "accept", accept_json(finding->accepted_as));
 	print_json(list->pr, list->n++ ? "," : "", object);
 	return list->pr->error == 0;
 }
@@ -282,6 +294,21 @@ static void save(struct batch_job *job, const char *path)
 			"when you run the plan");
 }
 
+static void note_consent(struct batch_job *job)
+{
+	struct harms harms = plan_harms_of(job->plan->ck);
+
+	if (!harms_is_empty(&harms) && !plan_has_other_errors(job->plan->ck)) {
+		const char *options = plan_consent_options(job, &harms);
+
+		if (job->is_refused)
+			batch_note(job, "To accept the errors, give plan and reassign:%s", options);
+		else
+			batch_note(job, "To run this plan, give reassign:%s", options);
+	}
+	harms_fini(&harms);
+}
+
 static void run(struct batch_job *job)
 {
 	if (!plan_request_check(job->plan, job))
@@ -297,6 +324,7 @@ static void run(struct batch_job *job)
 			"plan, or save both with --output-file");
 	if (job->opt->output_file)
 		save(job, job->opt->output_file);
+	note_consent(job);
 }
 
 static void release(struct batch_job *job)

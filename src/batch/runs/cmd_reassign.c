@@ -216,15 +216,27 @@ const char *reassign_other_command(struct reassign *re, const char *words)
 	return arena_printf(re->ar, "kafops %s%s%s", words, options.cluster, options.folder);
 }
 
-void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count, const char *more)
+const char *reassign_missing_options(struct reassign *re, int64_t count)
 {
 	const struct options *opt = re->opt;
-	const char *advice = arena_printf(re->ar, "To %s,%s add:%s --execute%s%s", deed,
-		opt->read_only ? " remove --read-only, and" : "", opt->operate ? "" : " --operate",
-		count < 0 || opt->expect_partitions >= 0
-			? ""
-			: arena_printf(re->ar, " --expect-partitions %lld", (long long)count),
-		more);
+	SCOPED_STRBUF(text);
+
+	if (opt->read_only)
+		strbuf_put(&text, " remove --read-only, and");
+	strbuf_put(&text, " add:");
+	if (!opt->operate)
+		strbuf_put(&text, " --operate");
+	if (!opt->execute)
+		strbuf_put(&text, " --execute");
+	if (count >= 0 && opt->expect_partitions < 0)
+		strbuf_printf(&text, " --expect-partitions %lld", (long long)count);
+	return strbuf_to_arena(&text, re->ar);
+}
+
+void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count, const char *more)
+{
+	const char *advice =
+		arena_printf(re->ar, "To %s,%s%s", deed, reassign_missing_options(re, count), more);
 
 	batch_note(re->job, "%s", UNSENT(.advice = advice));
 }

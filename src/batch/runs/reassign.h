@@ -48,7 +48,9 @@ const char *reassign_command(
 	struct reassign *re, const char *option, const struct run_entry *entry);
 /* The same for a command that needs no run, such as "moves". */
 const char *reassign_other_command(struct reassign *re, const char *words);
-/* Ends a dry run with the options to add. `count` is for --expect-partitions; -1: not needed. */
+/* " add: --operate --execute". `count` is for --expect-partitions; -1: not needed. */
+const char *reassign_missing_options(struct reassign *re, int64_t count);
+/* Ends a dry run with these options. */
 void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count, const char *more);
 
 /* reassign_items.c */

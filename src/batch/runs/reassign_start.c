@@ -18,7 +18,7 @@ static struct run *check(struct reassign *re)
 	size_t n_findings = re->plan->n_findings;
 	struct run *run;
 
-	if (totals.n_errors > 0 || totals.n_changed == 0)
+	if (plan_has_other_errors(rq->ck) || totals.n_changed == 0)
 		return NULL;
 	if (opt->plan.within > 0) {
 		struct forecast fc = forecast_of(rq->ck, re->ar);
@@ -98,26 +98,50 @@ static const char *saved_throttles(struct reassign *re)
 	return text;
 }
 
+/* --accept can be given only once, so a new pattern has all names, also those of the old one. */
+static void note_consent(struct reassign *re, int64_t count)
+{
+	const struct plan_check *ck = re->job->plan->ck;
+	bool lacks_names =
+		plan_lacks_consent(ck, HARM_OUTAGE) || plan_lacks_consent(ck, HARM_LESS_PROTECTION);
+	struct harms harms = { 0 };
+
+	if (plan_lacks_consent(ck, HARM_LOSS))
+		plan_add_harms(ck, HARM_LOSS, &harms);
+	if (lacks_names) {
+		plan_add_harms(ck, HARM_OUTAGE, &harms);
+		plan_add_harms(ck, HARM_LESS_PROTECTION, &harms);
+	}
+	const char *consent = plan_consent_options(re->job, &harms);
+
+	batch_note(re->job, "To accept that and run this plan,%s%s%s%s",
+		lacks_names && re->opt->plan.accept ? " remove your --accept," : "",
+		reassign_missing_options(re, count), saved_throttles(re), consent);
+	harms_fini(&harms);
+}
+
 static int confirm(struct reassign *re)
 {
 	struct plan_totals totals = plan_check_totals(re->job->plan->ck);
 	int64_t expected = re->opt->expect_partitions;
+	int64_t count = re->opt->value[OPT_UNDO] ? -1 : (int64_t)totals.n_changed;
+	bool is_as_expected = expected < 0 || (size_t)expected == totals.n_changed;
 
 	if (totals.n_errors > 0) {
 		re->job->is_refused = true;
 		note_owner(re);
+		if (is_as_expected && !plan_has_other_errors(re->job->plan->ck))
+			note_consent(re, count);
 		return reassign_refuse(
 			re, "the check found %s.", str_counted(re->ar, totals.n_errors, "error"));
 	}
-	if (expected >= 0 && (size_t)expected != totals.n_changed)
+	if (!is_as_expected)
 		return reassign_refuse(re, "--expect-partitions is %lld, but %s would change.",
 			(long long)expected, str_counted(re->ar, totals.n_changed, "partition"));
 	if (totals.n_changed == 0)
 		batch_note(re->job, "Nothing to do: all partitions are already as planned.");
 	else if (!re->opt->execute)
-		reassign_note_dry_run(re, "run this plan",
-			re->opt->value[OPT_UNDO] ? -1 : (int64_t)totals.n_changed,
-			saved_throttles(re));
+		reassign_note_dry_run(re, "run this plan", count, saved_throttles(re));
 	return EXIT_DONE;
 }
 

@@ -145,13 +145,13 @@ static int32_t shortest_list_to_stop(const struct run *run, const struct cluster
 /* The run's check missed these outages: an older kafops made it, or min ISR has risen since. */
 static void warn_of_outages(struct reassign *re, const struct run *run)
 {
-	struct pattern *accepted = plan_accepted_new(&run->settings.plan);
+	struct consent consent = { .pattern = plan_accepted_new(&run->settings.plan) };
 
 	for (size_t at = 0; at < run->n_parts;) {
 		const char *topic = run->parts[at].target.topic;
 		int32_t shortest = shortest_list_to_stop(run, re->job->cl, &at);
 
-		if (shortest == 0 || pattern_matches(accepted, topic))
+		if (shortest == 0 || !harm_stops(HARM_OUTAGE, topic, &consent))
 			continue;
 		bool is_pinned =
 			kafka_pins_min_isr(re->job->cl, cluster_topic_find(re->job->cl, topic));
@@ -164,7 +164,7 @@ static void warn_of_outages(struct reassign *re, const struct run *run)
 				  : "Lower",
 			shortest);
 	}
-	pattern_free(&accepted);
+	pattern_free(&consent.pattern);
 }
 
 static void warn_of_stopped_clients(struct reassign *re, const struct run *run)

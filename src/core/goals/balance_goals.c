@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "context.h"
 #include "core/cluster/health.h"
+#include "core/harm/harm.h"
 #include "core/pattern/pattern.h"
 #include "optimise.h"
 
@@ -89,19 +90,19 @@ static bool is_fragile(const struct cluster *cl, const struct part *part)
 /* The check would refuse their moves, which stop the clients. A new order is harmless. */
 static void leave_out_fragile(struct goal_context *gc)
 {
-	struct pattern *accepted = plan_accepted_new(&gc->fa->settings);
+	struct consent consent = { .pattern = plan_accepted_new(&gc->fa->settings) };
 	const struct topic *example = NULL;
 	size_t n = 0;
 
 	for (struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++) {
 		if (part->is_fixed || !is_fragile(gc->cl, part) ||
-			pattern_matches(accepted, part->tp->name))
+			!harm_stops(HARM_OUTAGE, part->tp->name, &consent))
 			continue;
 		part->keeps_nodes = true;
 		example = example ? example : part->tp;
 		n++;
 	}
-	pattern_free(&accepted);
+	pattern_free(&consent.pattern);
 	if (example)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
 			"The plan copies none of %s with fewer replicas than min.insync.replicas, "

@@ -103,6 +103,7 @@ void need_add(struct need_list *list, struct need need)
 	digest_number(list, need.every);
 	digest_number(list, need.is_urgent);
 	digest_number(list, need.sizes_from.ms);
+	digest_number(list, need.settings_from.ms);
 	digest_number(list, need.metadata_from.ms);
 	digest_number(list, need.deadline.ms);
 	digest_number(list, need.time.ms);

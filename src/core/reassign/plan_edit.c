@@ -106,6 +106,7 @@ void plan_add_origins(struct plan *plan, const struct cluster *cl)
 			continue;
 		entry.n_from = partition_target(pt, present);
 		entry.from = present;
+		entry.is_by_hand = true; /* a goal writes `from` */
 		plan_set(plan, &entry);
 	}
 }
@@ -168,10 +169,26 @@ void plan_edit_keep_goal(struct plan_editor *ed, const char *values)
 	plan_draft_put_goal(&ed->draft, values);
 }
 
+/* The goal has a reason for each row that it has made, also if the operator has pinned it. */
+static void note_pinned_edit(struct plan_editor *ed, const struct plan_mark *pin)
+{
+	const struct plan_entry *found = plan_find(ed->plan, pin->topic, pin->partition);
+
+	if (!found || found->is_by_hand ||
+		plan_marks_have(&ed->reasons, pin->topic, pin->partition))
+		return;
+	struct plan_entry entry = *found;
+
+	entry.is_by_hand = true;
+	plan_check_set(ed->check, entry.topic, entry.partition, &entry);
+}
+
 void plan_edit_take_marks(struct plan_editor *ed, struct plan_marks pins, struct plan_marks reasons)
 {
 	ed->pins = pins;
 	ed->reasons = reasons;
+	for (size_t i = 0; i < pins.n; i++)
+		note_pinned_edit(ed, &pins.v[i]);
 	plan_draft_put_marks(&ed->draft, &pins, &reasons);
 }
 
@@ -208,64 +225,6 @@ static void pin_all(struct plan_editor *ed, const struct plan_entries *list)
 	for (size_t i = 0; i < list->n; i++)
 		plan_edit_pin(
 			ed, (struct plan_key){ list->v[i].topic, list->v[i].partition }, true);
-}
-
-/* ---- fewer replicas ---- */
-
-static bool is_factor_of_goal(const struct plan_goal *goals, int32_t n_replicas)
-{
-	for (size_t i = 0; i < goals->n; i++)
-		if (goals->v[i].factor == n_replicas || goals->v[i].most_replicas == n_replicas)
-			return true;
-	return false;
-}
-
-static const struct plan_entry *find(const struct plan_entries *list, const struct plan_entry *key)
-{
-	if (list->n == 0)
-		return NULL;
-	return bsearch(key, list->v, list->n, sizeof(*list->v), plan_entry_cmp);
-}
-
-/* A goal's text lacks its topics, so only the edits show which rows the goal has left alone. */
-static bool is_shrunk_by_hand(const struct plan_editor *ed, const struct plan_entry *entry)
-{
-	bool is_pinned = plan_marks_have(&ed->pins, entry->topic, entry->partition);
-
-	if (is_pinned && !plan_marks_have(&ed->reasons, entry->topic, entry->partition))
-		return true;
-	for (size_t i = 0; i < ed->n_done; i++) {
-		const struct plan_patch *undo = &ed->steps[i];
-		const struct plan_entry *unedited = find(&undo->set, entry);
-
-		if (unedited)
-			return entry->n_replicas < unedited->n_replicas;
-		if (find(&undo->remove, entry))
-			return true;
-	}
-	return false;
-}
-
-size_t plan_edit_count_shrunk(const struct plan_editor *ed)
-{
-	const struct topic *tp = NULL;
-	int32_t present[REPLICAS_MAX];
-	size_t n = 0;
-
-	for (size_t i = 0; i < ed->plan->n; i++) {
-		const struct plan_entry *entry = &ed->plan->v[i];
-
-		if (!tp || !str_same(tp->name, entry->topic))
-			tp = cluster_topic_find(ed->cl, entry->topic);
-		const struct partition *pt = topic_partition_find(tp, entry->partition);
-
-		if (!pt || entry->n_replicas >= partition_target(pt, present))
-			continue;
-		if (!is_factor_of_goal(&ed->plan->goal, entry->n_replicas) ||
-			is_shrunk_by_hand(ed, entry))
-			n++;
-	}
-	return n;
 }
 
 /* ---- staging ---- */
@@ -417,11 +376,32 @@ static size_t apply_step(struct plan_editor *ed, struct plan_patch *step)
 	return count_rows(step);
 }
 
+static bool has_same_brokers(const struct plan_entry *a, const struct plan_entry *b)
+{
+	for (size_t i = 0; i < a->n_replicas; i++)
+		if (!plan_entry_has(b, a->replicas[i]))
+			return false;
+	return a->n_replicas == b->n_replicas;
+}
+
+/* The goal's choice survives another order or log dir, and another broker for a single replica. */
+static void note_edit(const struct plan_editor *ed, struct plan_entry *entry)
+{
+	const struct plan_entry *old = plan_find(ed->plan, entry->topic, entry->partition);
+
+	if (!old || old->is_by_hand)
+		entry->is_by_hand = true;
+	else
+		entry->is_by_hand = old->n_replicas > 1 && !has_same_brokers(old, entry);
+}
+
 static struct plan_patch take_staged(struct plan_editor *ed)
 {
 	struct plan_patch patch = ed->staged;
 
 	ed->staged = (struct plan_patch){ 0 };
+	for (size_t i = 0; i < patch.set.n; i++)
+		note_edit(ed, &patch.set.v[i]);
 	sort(&patch.set);
 	sort(&patch.remove);
 	plan_marks_sort(&patch.flips);

@@ -14,6 +14,7 @@
 #include "core/cluster/types/id_list.h"
 #include "core/pattern/pattern.h"
 
+#define IGNORES_RACKS "disable-rack-aware"
 #define OPTION " --"
 #define SELECTED " --selected " /* ends a goal that can't name its selection: "3 replicas" */
 #define SEPARATOR " and --"     /* between the goals of a plan that was made in several steps */
@@ -445,6 +446,10 @@ static bool parse_option(struct goal *goal, const char *option, bool is_stored, 
 		if (after_word(option, limits[limit].name))
 			return goal_set_limit(
 				goal, limit, after_word(option, limits[limit].name), err);
+	if (is_stored && after_word(option, IGNORES_RACKS)) {
+		goal->ignores_racks = true;
+		return true;
+	}
 	goal->had_selection = after_word(option, "topic") || after_word(option, "selected");
 	goal->had_replicas = after_word(option, "selected") && !str_ends(option, "topics");
 	return (is_stored && goal->had_selection) ||
@@ -613,6 +618,8 @@ static void put_argument(struct strbuf *out, const struct goal *goal, struct are
 		strbuf_printf(out, " %d", goal->factor);
 	if (goal->by_traffic)
 		strbuf_put(out, BY_TRAFFIC);
+	if (goal->ignores_racks)
+		strbuf_put(out, OPTION IGNORES_RACKS);
 	if (goal->most_replicas)
 		strbuf_printf(out, " --replication-factor %d", goal->most_replicas);
 	if (goal->targets.n > 0)

@@ -268,6 +268,23 @@ static void query_follower(struct next_step *ns, const struct newcomer *nc)
 				.partition = nc->pt->id });
 }
 
+/* After a move, a run still compares the newcomer with the former leader, which may be any broker.
+ */
+static void query_for_former_leader(struct next_step *ns, const struct newcomer *nc)
+{
+	query_expiry(ns, nc->tp, nc->pt->id, limits_on(nc, nc->broker).ms);
+	if (!has_policy(nc, nc->broker, CLEANUP_COMPACTS))
+		return;
+	int64_t own_lag = value_on(nc, nc->broker, DEFAULT_COMPACTION_LAG);
+
+	for (size_t i = 0; i < nc->cl->n_brokers; i++) {
+		int64_t lag = value_on(nc, nc->cl->brokers[i]->id, DEFAULT_COMPACTION_LAG);
+
+		if (lag > own_lag)
+			query_expiry(ns, nc->tp, nc->pt->id, lag);
+	}
+}
+
 static void query_leader(struct next_step *ns, const struct newcomer *nc)
 {
 	struct risk risk = risk_of(nc);
@@ -277,6 +294,8 @@ static void query_leader(struct next_step *ns, const struct newcomer *nc)
 		query_expiry(ns, nc->tp, nc->pt->id, risk.today.ms);
 	if (risk.lowers_retention)
 		query_expiry(ns, nc->tp, nc->pt->id, risk.lowered.ms);
+	if (!nc->is_added && !risk.lowers_retention && defaults_differ(nc->defaults))
+		query_for_former_leader(ns, nc);
 	if (risk.hastens_compaction)
 		query_expiry(
 			ns, nc->tp, nc->pt->id, value_on(nc, nc->source, DEFAULT_COMPACTION_LAG));

@@ -116,6 +116,7 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	run_take_settings(run, settings, now);
 	run->refuses_outages = true;
 	run->refuses_losses = true;
+	run->refuses_leaders = true;
 	for (size_t i = 0; i < plan->n; i++)
 		add_part(run, &plan->v[i], cl);
 	goal_count_staying(run, cl);

@@ -73,6 +73,7 @@ bool needs_equal(const struct needs *a, const struct needs *b)
 			return false;
 	return a->is_idle == b->is_idle && a->often == b->often &&
 		a->quiet_from.ms == b->quiet_from.ms && a->sizes_from.ms == b->sizes_from.ms &&
+		a->settings_from.ms == b->settings_from.ms &&
 		a->metadata_from.ms == b->metadata_from.ms && a->question.ms == b->question.ms &&
 		a->has_controller == b->has_controller && a->controller == b->controller &&
 		a->controller_term == b->controller_term &&

@@ -314,6 +314,7 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 		sched->source.questioned = needs->question;
 	sched->question = mono_latest(sched->question, needs->question);
 	sched->sizes_from = needs->sizes_from;
+	sched->settings_from = needs->settings_from;
 	sched->named_controller = needs->has_controller ? needs->controller : BROKER_NONE;
 	for (size_t i = 0; i < sched->n_slots; i++) {
 		struct slot *slot = sched->slots[i];

@@ -83,6 +83,9 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 		(slot->n_left > 0 ||
 			(slot->kind == POLL_DISKS && timer->sent.ms < sched->sizes_from.ms)))
 		return (mono_ms){ 0 };
+	if (slot->kind == POLL_SETTINGS && !slot->is_refused &&
+		timer->sent.ms < sched->settings_from.ms)
+		return (mono_ms){ 0 };
 	/* A verdict waits for this probe. Without ZooKeeper, the probe follows Metadata. */
 	bool is_probe =
 		slot->kind == POLL_REASSIGNING && !sched->times.is_alone && !slot->is_refused;

@@ -84,7 +84,7 @@ struct schedule {
 	bool once, has_brokers, is_idle, is_unread;
 	uint64_t seed, takes;
 	mono_ms taken; /* when `takes` last rose */
-	mono_ms quiet_from, sizes_from, metadata_from, question;
+	mono_ms quiet_from, sizes_from, settings_from, metadata_from, question;
 	mono_ms rested;           /* when all Metadata so far will have had the rest of a storm */
 	mono_ms begun;            /* of the search for a broker that gives Metadata; {0}: none */
 	size_t bytes[POLL_KINDS]; /* of the last answers of all brokers */

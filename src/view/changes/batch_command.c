@@ -383,6 +383,18 @@ static void put_rate(struct shell_writer *wr, const char *name, int64_t rate)
 		put(wr, "%s none", name);
 }
 
+/* False: there are too many names, so the command has a placeholder. */
+static bool put_plan_consent(struct shell_writer *wr, const struct plan_check *ck)
+{
+	struct harms harms = plan_harms_of(ck);
+	SCOPED_STRBUF(options);
+	bool is_exact = harms_put_options(&harms, &options);
+
+	put_options(wr, options.s);
+	harms_fini(&harms);
+	return is_exact;
+}
+
 void batch_command_of_start(struct view *view, const struct run *run, bool is_additional)
 {
 	const struct plan_form *plan = view->world->form;
@@ -396,9 +408,8 @@ void batch_command_of_start(struct view *view, const struct run *run, bool is_ad
 		put_rate(&wr, "--replica-alter-log-dirs-throttle", settings->dir_throttle);
 	put_option(&wr, "--timetable", settings->timetable);
 	put_option(&wr, "--give-way", settings->give_way);
-	put_option(&wr, "--accept", settings->accept);
-	if (plan->fa.accepts_loss)
-		put(&wr, "--accept-data-loss");
+	bool is_exact = put_plan_consent(&wr, plan->ed->check);
+
 	if (settings->fill_percent > 0)
 		put(&wr, "--max-fill %d", settings->fill_percent);
 	if (settings->reuses_old_copies)
@@ -407,6 +418,9 @@ void batch_command_of_start(struct view *view, const struct run *run, bool is_ad
 		put(&wr, "--additional");
 	put(&wr, "--expect-partitions %zu", run->n_parts);
 	end(&wr);
+	if (!is_exact)
+		remark(&wr,
+			"Without --execute and --accept, the command says how to list PATTERN.");
 	if (!plan->is_saved)
 		remark(&wr, view_advice(view, "{Save} to save the plan as FILE."));
 	page_gap(wr.pg);

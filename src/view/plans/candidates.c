@@ -95,10 +95,13 @@ static void read_room(const struct plan_form *form, const struct broker *br, str
 static bool take_objection(const struct plan_finding *finding, void *ctx)
 {
 	struct prospect *it = ctx;
+	bool is_about_rack = str_same(finding->kind, "rack-spread") ||
+		(str_same(finding->kind, "less-protection") && finding->broker != BROKER_NONE);
+	bool is_refused = finding->severity == SEVERITY_ERROR && !is_about_rack;
 
-	if (finding->broker != it->id && !str_same(finding->kind, "rack-spread"))
+	if (finding->broker != it->id && !is_about_rack)
 		return true;
-	it->standing = finding->severity == SEVERITY_ERROR ? STANDING_REFUSED : STANDING_WARNED;
+	it->standing = is_refused ? STANDING_REFUSED : STANDING_WARNED;
 	it->verdict = cell_of(plan_severity_style(finding->severity),
 		arena_strdup(it->ar, finding->brief ? finding->brief : finding->kind));
 	return false;

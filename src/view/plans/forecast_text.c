@@ -9,6 +9,7 @@
 #include "base/shorten.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/reassign/plan_harms.h"
 #include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "core/throttles/throttle_advice.h"
@@ -105,8 +106,8 @@ static const char *const harmful_warnings[] = {
 	/* The plan may not be meant for this cluster. */
 	"other-cluster",
 	/* Records or their copies can be lost. */
-	"data-loss", "unclean-election", "old-copy", "fewer-replicas", "no-spare-replica",
-	"isr-dropped", "metadata-log", "brokers-differ",
+	"data-loss", "unclean-election", "old-copy", "less-protection", "fewer-replicas",
+	"no-spare-replica", "isr-dropped", "metadata-log", "brokers-differ",
 	/* Clients or log dirs can stop. */
 	"outage", "below-min-isr", "named-dir-unsafe", "dir-nearly-full", "no-throttle",
 	/* A later failure costs more. */
@@ -208,7 +209,7 @@ static void add_loss_advice(struct writer *wr, const struct plan_check *ck)
 	struct plan_losses losses = plan_losses_of(ck, wr->ar);
 	size_t n = 0;
 
-	if (losses.n == 0 || losses.is_accepted)
+	if (!plan_lacks_consent(ck, HARM_LOSS))
 		return;
 	for (size_t i = 0; i < losses.n; i++) {
 		if (!losses.v[i].keep)
@@ -220,8 +221,6 @@ static void add_loss_advice(struct writer *wr, const struct plan_check *ck)
 	}
 	if (n > LOSSES_SHOWN)
 		add_more_commands(wr, n - LOSSES_SHOWN);
-	add_wrapped(wr, (struct plan_line){ .partition = -1, .role = LINE_OPTION }, "",
-		"To accept the loss instead, use --accept-data-loss");
 }
 
 static void add_config_commands(struct writer *wr, struct plan_outages outages, bool restores)
@@ -257,15 +256,12 @@ static void add_min_isr_advice(struct writer *wr, struct plan_outages outages)
 static void add_outage_advice(struct writer *wr, const struct plan_check *ck)
 {
 	struct plan_outages outages = plan_outages_of(ck, wr->ar);
-	SCOPED_STRBUF(option);
 
-	if (!outages.accept)
-		return;
-	add_min_isr_advice(wr, outages);
-	strbuf_printf(&option, "%*sTo accept the outage instead, use --accept ", LABEL_COLUMNS, "");
-	strbuf_put_shell(&option, outages.accept);
-	add_line(wr, (struct plan_line){ .partition = -1, .role = LINE_OPTION },
-		strbuf_to_arena(&option, wr->ar));
+	for (size_t i = 0; i < outages.n; i++)
+		if (!outages.v[i].is_accepted) {
+			add_min_isr_advice(wr, outages);
+			return;
+		}
 }
 
 struct plan_lines plan_finding_lines(

@@ -162,7 +162,7 @@ void goal_result_write(const struct world_facts *world, const struct goal *goal,
 	fa.settings.timetable = fa.settings.give_way = NULL;
 	fa.is_throttle_pending = true;
 	fa.is_preview = true;
-	fa.accepts_loss = false;
+	fa.confirmed = NULL;
 	struct plan_editor *ed = make_plan(world, goal, &fa);
 	struct bar_lists bars = plan_bars_of(ed, ed->ar);
 

@@ -9,6 +9,7 @@
 #include "base/map.h"
 #include "base/minmax.h"
 #include "core/cluster/health.h"
+#include "core/pattern/pattern.h"
 #include "core/reassign/plan_loss.h"
 #include "core/throttles/lag_limit.h"
 #include "view/list/view_needs.h"
@@ -30,6 +31,8 @@ void plan_form_init(
 	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings)
 {
 	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings, .is_in_form = true } };
+	form->fa.confirmed = &form->confirmed;
+	strbuf_init(&form->accepted);
 	form->options = *settings;
 	form->selected = map_new();
 	goal_form_init(&form->goal);
@@ -45,7 +48,8 @@ void plan_form_fini(struct plan_form *form)
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
 	mem_free(&form->opened.v);
-	mem_free(&form->accepted);
+	harms_fini(&form->confirmed);
+	strbuf_fini(&form->accepted);
 	mem_free(&form->timetable);
 	mem_free(&form->give_way);
 }
@@ -85,6 +89,39 @@ static int64_t update_throttle(struct plan_form *form)
 	return rate;
 }
 
+const char *plan_form_accepted(const struct plan_form *form)
+{
+	return form->accepted.len > 0 ? form->accepted.s : NULL;
+}
+
+/* Returns true if the box was checked. The plan must then be checked again. */
+static bool clear_box(struct plan_form *form, enum harm harm)
+{
+	bool was_confirmed = harms_count(&form->confirmed, harm) > 0;
+
+	map_free(&form->confirmed.names[harm], NULL);
+	if (harm == HARM_OUTAGE)
+		strbuf_clear(&form->accepted);
+	return was_confirmed;
+}
+
+/* A draft has the escaped names, with a bar between them. */
+static void restore_outages(struct plan_form *form, const char *pattern)
+{
+	SCOPED_STRBUF(name);
+
+	for (const char *at = pattern; *at; at++) {
+		if (*at != '\\' && *at != '|')
+			strbuf_putc(&name, *at);
+		if (at[1] != '\0' && at[1] != '|')
+			continue;
+		harms_add(&form->confirmed, HARM_OUTAGE, name.s);
+		pattern_add_topic(&form->accepted, name.s);
+		strbuf_clear(&name);
+	}
+	plan_check_all(form->ed->check);
+}
+
 static void keep_choices(struct plan_form *form)
 {
 	const struct plan_settings *settings = &form->fa.settings;
@@ -93,7 +130,7 @@ static void keep_choices(struct plan_form *form)
 	plan_edit_choose(form->ed,
 		(struct plan_choices){ form->has_chosen_throttle, settings->throttle,
 			settings->within, dir_throttle ? dir_throttle : form->options.dir_throttle,
-			settings->accept, settings->timetable, settings->give_way,
+			plan_form_accepted(form), settings->timetable, settings->give_way,
 			form->ed->choices.typed });
 }
 
@@ -121,8 +158,8 @@ static void restore_choices(struct plan_form *form)
 	if (!plan_check_pacing(&form->fa.settings, NULL))
 		copy_pacing(form, NULL, NULL);
 	if (choices.accept)
-		plan_form_accept(form, choices.accept);
-	else if (form->has_chosen_throttle || form->options.dir_throttle)
+		restore_outages(form, choices.accept);
+	if (form->has_chosen_throttle || form->options.dir_throttle)
 		keep_choices(form);
 }
 
@@ -210,13 +247,14 @@ int64_t plan_form_opening_bytes(const struct plan_form *form, struct plan_key ro
 
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
 {
-	bool has_old_consent = form->fa.settings.accept != NULL || form->fa.accepts_loss;
+	bool has_old_consent = false;
 
 	set_name(form, name);
 	plan_editor_free(&form->ed);
 	form->ed = ed;
 	form->fa.settings = plan_settings_for(ed->plan, form->options);
-	form->fa.accepts_loss = false;
+	for (enum harm harm = 0; harm < HARMS; harm++)
+		has_old_consent |= clear_box(form, harm);
 	if (has_old_consent)
 		plan_check_all(ed->check);
 	form->has_chosen_throttle = form->fa.settings.throttle > 0 || form->options.within > 0 ||
@@ -247,8 +285,13 @@ static bool is_large(const struct plan_form *form)
 /* In a large plan, an edited row keeps its place until the rows are listed for another reason. */
 void plan_form_edited(struct plan_form *form, size_t n)
 {
-	if (form->fa.accepts_loss)
-		plan_form_accept_loss(form, false);
+	bool was_confirmed = clear_box(form, HARM_LOSS);
+
+	was_confirmed |= clear_box(form, HARM_LESS_PROTECTION);
+	if (was_confirmed) {
+		form->is_stale = true;
+		plan_form_check(form);
+	}
 	form->is_saved = false;
 	form->is_stale |= form->progress.phase != PLAN_NOT_RUNNING;
 	form->progress = is_large(form) ? (struct plan_progress){ 0 } : plan_progress_of(form->ed);
@@ -257,14 +300,19 @@ void plan_form_edited(struct plan_form *form, size_t n)
 	form->rows_gen += n > 1 || !is_large(form);
 }
 
+/* The box showed a number of partitions, so it covers no further partition of the same topics. */
+static void clear_box_if_grown(struct plan_form *form, enum harm harm)
+{
+	bool has_grown = plan_harmed_partitions(form->ed->check, harm) > form->n_confirmed[harm];
+
+	if (has_grown && clear_box(form, harm))
+		plan_check_all(form->ed->check);
+}
+
 static void finish_check(struct plan_form *form)
 {
-	bool loses_more = plan_losing_partitions(form->ed->check) > form->n_losses_accepted;
-
-	if (form->fa.accepts_loss && loses_more) {
-		form->fa.accepts_loss = false;
-		plan_check_all(form->ed->check);
-	}
+	clear_box_if_grown(form, HARM_LOSS);
+	clear_box_if_grown(form, HARM_LESS_PROTECTION);
 	if (form->opened.has_unknown && form->ed->n_steps == 0)
 		note_copy_sizes(form);
 	form->rows_gen += form->is_checking;
@@ -321,19 +369,28 @@ void plan_form_check_soon(struct plan_form *form)
 		form->next_check = form->next_routine_check = (mono_ms){ 0 };
 }
 
-void plan_form_accept(struct plan_form *form, const char *pattern)
+static void keep_outages(struct plan_form *form)
 {
-	mem_free(&form->accepted);
-	form->fa.settings.accept = form->accepted = mem_strdup_or_null(pattern);
+	const struct map *names = form->confirmed.names[HARM_OUTAGE];
+	const char *name;
+
+	if (names)
+		for (struct map_iter it = map_iter(names); map_next(&it, &name, NULL);)
+			pattern_add_topic(&form->accepted, name);
 	keep_choices(form);
-	form->is_stale = true;
-	plan_form_check(form);
 }
 
-void plan_form_accept_loss(struct plan_form *form, bool accepts)
+void plan_form_confirm(struct plan_form *form, enum harm harm, bool is_confirmed)
 {
-	form->n_losses_accepted = plan_losing_partitions(form->ed->check);
-	form->fa.accepts_loss = accepts;
+	struct harms shown = { 0 };
+
+	if (is_confirmed)
+		plan_add_harms(form->ed->check, harm, &shown);
+	clear_box(form, harm);
+	form->confirmed.names[harm] = shown.names[harm];
+	form->n_confirmed[harm] = plan_harmed_partitions(form->ed->check, harm);
+	if (harm == HARM_OUTAGE)
+		keep_outages(form);
 	form->is_stale = true;
 	plan_form_check(form);
 }

@@ -75,7 +75,6 @@ void start_form_open(struct plan_form *form)
 	const struct plan_settings *settings = &form->fa.settings;
 
 	start_form_type(form, TEXT_CONFIRM, "");
-	form->start.n_shrunk_accepted = 0; /* the rows may have been edited */
 	if (form->ed->choices.typed) {
 		fill_as_typed(form, form->ed->choices.typed);
 		return;
@@ -168,7 +167,14 @@ enum start_field start_form_next(const struct plan_form *form)
 		return id;
 	while (id < TEXT_CONFIRM && !start_form_text(form, id)->error.code)
 		id++;
-	if (id == TEXT_CONFIRM && plan_edit_count_shrunk(form->ed) > form->start.n_shrunk_accepted)
-		return BOX_FEWER;
 	return id;
+}
+
+enum harm start_form_harm(int id)
+{
+	if (id == BOX_LOSS)
+		return HARM_LOSS;
+	if (id == BOX_OUTAGE)
+		return HARM_OUTAGE;
+	return id == BOX_PROTECTION ? HARM_LESS_PROTECTION : HARM_NONE;
 }

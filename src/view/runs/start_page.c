@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "base/utf8.h"
-#include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "view/changes/batch_command.h"
 #include "view/plans/forecast_text.h"
@@ -17,10 +16,18 @@ struct start_state {
 	uint64_t version;
 	struct forecast fc;
 	struct plan_lines findings, totals, table;
-	struct plan_outages outages;
-	size_t n_shrunk;
-	bool has_targets; /* a broker receives a copy */
+	const char *stopped; /* "2 topics" */
+	bool has_targets;    /* a broker receives a copy */
 };
+
+static const char *stopped_text(const struct plan_check *ck, struct arena *ar)
+{
+	size_t n_partitions = plan_harmed_partitions(ck, HARM_OUTAGE);
+
+	if (n_partitions == plan_stopped_partitions(ck))
+		return str_counted(ar, plan_outages_of(ck, ar).n, "topic");
+	return arena_printf(ar, "clients of %s", str_counted(ar, n_partitions, "partition"));
+}
 
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
@@ -34,8 +41,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	*state = (struct start_state){ .version = view->world->form->version,
 		.fc = forecast_of(ck, view->kept),
 		.findings = plan_finding_lines(ck, 1, width, view->kept),
-		.n_shrunk = plan_edit_count_shrunk(view->world->form->ed),
-		.outages = plan_outages_of(ck, view->kept) };
+		.stopped = stopped_text(ck, view->kept) };
 	state->totals = forecast_total_lines(&state->fc, width, view->kept);
 	state->table = forecast_table_lines(
 		&state->fc, view->page.width - CURSOR_COLUMNS, !view->has_side, view->kept);
@@ -121,47 +127,49 @@ static void put_throttles(struct view *view)
 				"billing,audit.*=2m." });
 }
 
+/* `what` follows the box's value. NULL: the number of partitions. */
+static void put_harm(struct view *view, struct form_field box, const char *what)
+{
+	const struct plan_check *ck = view->world->form->ed->check;
+	enum harm harm = start_form_harm(box.id);
+	size_t n = plan_harmed_partitions(ck, harm);
+
+	if (n == 0)
+		return;
+	if (!what)
+		what = view_counted(view, n, "partition");
+	box.kind = FORM_BOX;
+	box.value = arena_printf(view->page.text, "%s %s", box.value, what);
+	box.is_checked = !plan_lacks_consent(ck, harm);
+	form_put(view, box);
+}
+
 static void put_consents(struct view *view)
 {
 	const struct run_form *run_form = view->world->run_form;
 	const struct start_state *state = view->state;
-	const struct start_form *start = &view->world->form->start;
-	size_t n_losing = plan_losing_partitions(view->world->form->ed->check);
 
-	if (state->n_shrunk > 0)
-		form_put(view,
-			(struct form_field){ .kind = FORM_BOX,
-				.key = "fewer",
-				.id = BOX_FEWER,
-				.label = "Replicas",
-				.value = arena_printf(view->page.text,
-					"accept fewer replicas than today for %s",
-					view_counted(view, state->n_shrunk, "partition")),
-				.is_checked = state->n_shrunk <= start->n_shrunk_accepted,
-				.help = "No goal requested this. The column NOTE of the page Plan "
-					"marks these rows." });
-	if (n_losing > 0)
-		form_put(view,
-			(struct form_field){ .kind = FORM_BOX,
-				.key = "loss",
-				.id = BOX_LOSS,
-				.label = "Records",
-				.value = arena_printf(view->page.text,
-					"accept the loss of records in %s",
-					view_counted(view, n_losing, "partition")),
-				.is_checked = view->world->form->fa.accepts_loss,
-				.help = "An undo doesn't bring the deleted records back." });
-	if (state->outages.n > 0)
-		form_put(view,
-			(struct form_field){ .kind = FORM_BOX,
-				.key = "outage",
-				.id = BOX_OUTAGE,
-				.label = "Outage",
-				.value = arena_printf(view->page.text,
-					"accept that the run stops %s",
-					view_counted(view, state->outages.n, "topic")),
-				.is_checked = !state->outages.accept,
-				.help = "Their clients stop until the copies are in sync." });
+	put_harm(view,
+		(struct form_field){ .key = "protection",
+			.id = BOX_PROTECTION,
+			.label = "Replicas",
+			.value = "accept one live replica or one rack for",
+			.help = "No goal requested this. One failure can then lose the data." },
+		NULL);
+	put_harm(view,
+		(struct form_field){ .key = "loss",
+			.id = BOX_LOSS,
+			.label = "Records",
+			.value = "accept the loss of records in",
+			.help = "An undo doesn't bring the deleted records back." },
+		NULL);
+	put_harm(view,
+		(struct form_field){ .key = "outage",
+			.id = BOX_OUTAGE,
+			.label = "Outage",
+			.value = "accept that the run stops",
+			.help = "The findings below say which clients stop, and for how long." },
+		state->stopped);
 	if (run_form->is_additional || plan_has_kind(run_form->findings, "other-moves"))
 		form_put(view,
 			(struct form_field){ .kind = FORM_BOX,
@@ -215,7 +223,7 @@ static void put_findings(struct page *pg, struct plan_lines lines, enum severity
 		const struct plan_line *line = &lines.v[i];
 		enum severity severity = line->role == LINE_FACT ? line->severity : SEVERITY_ERROR;
 
-		if (severity != wanted || line->role == LINE_OPTION)
+		if (severity != wanted)
 			continue;
 		if (line->role == LINE_COMMAND)
 			page_command(pg, "", line->text + strspn(line->text, " "), "-");

@@ -102,9 +102,8 @@ void check_election(struct world *w, struct sim_part *pt)
 	/* Another tool's cancel may have overtaken the election. */
 	if (part_is_moving(pt) || (!is_undoing && !replicas_same(&pt->replicas, &pt->target)))
 		check_early_election(w, pt);
-	else if (is_undoing && !pt->replaced_leader && !w->were_brokers_lost)
-		fail(w, "leader: a cancel elects a leader that the run hadn't moved in %s",
-			pt->name);
+	else if (is_undoing && pt->replaced_leader && !w->were_brokers_lost)
+		fail(w, "leader: a cancel elects a second leader in %s", pt->name);
 }
 
 void check_discarded(struct world *w, const struct sim_part *pt, int32_t id)
@@ -371,7 +370,7 @@ static void check_leaders(struct world *w, const struct sim_part *pt, bool is_do
 {
 	if (w->were_brokers_lost)
 		return;
-	if (pt->n_leader_changes > (is_done ? 1 : 2))
+	if (pt->n_leader_changes > 1)
 		fail(w, "leader: %s has had %d changes", pt->name, pt->n_leader_changes);
 	if (!is_done && replicas_same(&pt->replicas, &pt->original) && pt->replaced_leader &&
 		pt->leader != pt->replaced_leader && !count_notes(pt->owner, "After the cancel"))

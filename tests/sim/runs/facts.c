@@ -169,9 +169,11 @@ static bool poll_settings(struct process *pr, int32_t id)
 {
 	struct world *w = pr->w;
 	struct poll *poll = &pr->polls[id];
+	bool is_hastened = poll->settings_sent_at < pr->settings_from.ms;
 
-	if (poll->link != LINK_UP || w->now < poll->settings_at)
+	if (poll->link != LINK_UP || (w->now < poll->settings_at && !is_hastened))
 		return false;
+	poll->settings_sent_at = w->now;
 	model_apply(pr->md, describe_settings(w, id));
 	poll->settings_at =
 		w->now + (poll->changed_at ? MIN(w->now - poll->changed_at, POLL_MS) : SETTINGS_MS);

@@ -328,8 +328,10 @@ static void hasten_sizes(struct process *pr, const struct run_facts *fa)
 	struct need_list needs = { 0 };
 
 	driver_add_needs(pr->driver, fa, &needs);
-	for (size_t i = 0; i < needs.n; i++)
+	for (size_t i = 0; i < needs.n; i++) {
 		pr->sizes_from = mono_latest(pr->sizes_from, needs.v[i].sizes_from);
+		pr->settings_from = mono_latest(pr->settings_from, needs.v[i].settings_from);
+	}
 	need_list_fini(&needs);
 }
 

@@ -358,10 +358,11 @@ static void elects_once_resumed(struct world *w)
 		fail(w, "speed: %d leaders have moved early", w->n_early_elections);
 }
 
-static void old_leader_is_back(struct world *w)
+/* The cancel can come before the early election. */
+static void leader_stays(struct world *w)
 {
 	is_cancelled(w);
-	if (w->parts->leader != 1)
+	if (w->parts->leader != (w->parts->replaced_leader ? 2 : 1))
 		fail(w, "leader: broker %d leads after the cancel", w->parts->leader);
 }
 
@@ -370,16 +371,6 @@ static void names_new_leader(struct world *w)
 	is_cancelled(w);
 	if (w->parts->leader != 2 || count_notes(w->processes, "orders:0: After the cancel") != 1)
 		fail(w, "leader: the run doesn't say that broker 2 still leads");
-}
-
-static void leads_no_more(struct world *w, const struct action *ac)
-{
-	elections_are_refused(w, &(struct action){ .duration = 1000 * SECOND });
-}
-
-static void loses_old_leader(struct world *w, const struct action *ac)
-{
-	source_dies(w, &(struct action){ .pt = ac->pt, .duration = 200 * SECOND });
 }
 
 static void ends_dir_move_at_last(struct world *w, const struct action *ac)
@@ -658,18 +649,16 @@ const struct scenario scenarios[] = {
 	EARLY_ELECTION("a kill around the election loses no step", process_restarts,
 		.check = elects_once_resumed),
 	EARLY_ELECTION("... also if the election is lost", request_is_lost, process_is_killed),
-	EARLY_ELECTION("a cancel elects the old leader", operator_cancels_all,
-		.check = old_leader_is_back),
-	EARLY_ELECTION("... also after a kill", operator_cancels_all, process_is_killed,
-		old_leader_is_back),
+	EARLY_ELECTION("a cancel leaves the leader where it is", operator_cancels_all,
+		.check = leader_stays),
+	EARLY_ELECTION(
+		"... also after a kill", operator_cancels_all, process_is_killed, leader_stays),
 	EARLY_ELECTION("... also if the election is late", request_is_late, operator_cancels_all,
-		old_leader_is_back),
-	{ "... also another tool's cancel", leader_drain, other_cancels_move,
-		.check = old_leader_is_back, .moments = MOVING },
-	{ "a refused election doesn't fail a cancel", leader_drain, leads_no_more,
-		operator_cancels_all, names_new_leader, .moments = BIT(AT_COPYING) },
-	{ "a cancel doesn't elect a leader that is down", leader_drain, loses_old_leader,
-		operator_cancels_all, names_new_leader, .moments = BIT(AT_COPYING) },
+		leader_stays),
+	{ "... also another tool's cancel", leader_drain, other_cancels_move, .check = leader_stays,
+		.moments = MOVING },
+	{ "... and says who leads", leader_drain, operator_cancels_all, .check = names_new_leader,
+		.moments = BIT(AT_COPYING) },
 	{ "with Kafka's bursts, eight brokers drain faster than one can send", drain_of_eight,
 		.check = beats_drained_broker, .moments = ONCE, .mean_use_percent = 50 },
 	{ "... and so do four", drain_of_four, .check = beats_drained_broker, .moments = ONCE },

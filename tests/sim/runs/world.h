@@ -141,10 +141,11 @@ struct process {
 		int64_t at, next_at, sent_at;
 		struct event *answer; /* on its way */
 		uint8_t link;
+		int64_t settings_sent_at;
 		int64_t settings_at, changed_at; /* the next poll, and our last write */
 	} polls[BROKERS + 1], cluster_polls[CLUSTER_POLLS];
-	mono_ms sizes_from;               /* see struct need */
-	int64_t listed_at, list_asked_at; /* the polls of the controller's reassignments */
+	mono_ms sizes_from, settings_from; /* see struct need */
+	int64_t listed_at, list_asked_at;  /* the polls of the controller's reassignments */
 
 	/* Faults. */
 	int64_t cut_until, slow_until, no_file_until, no_journal_until, paused_until;

@@ -8,6 +8,8 @@ static bool add_kind(const struct plan_finding *finding, void *ctx)
 {
 	const char **text = ctx;
 
+	if (str_same(finding->kind, "leader-changes")) /* most plans have it; see its own claim */
+		return true;
 	*text = arena_printf(ar, "%s%s%c:%s", *text, **text ? " " : "", "IWE"[finding->severity],
 		finding -> kind);
 	return true;
@@ -232,13 +234,15 @@ CLAIM(a_partition_with_a_future_replica_is_refused_unless_the_entry_does_nothing
 
 CLAIM(min_isr_counts_where_the_replicas_change)
 {
-	assert_list(
-		"1", "W:fewer-replicas W:no-spare-replica W:mixed-replication", "only 1 replica.");
+	const char *too_few = "E:below-min-isr W:fewer-replicas W:less-protection W:mixed-replication";
+
+	assert_list("1", "E:less-protection W:fewer-replicas W:mixed-replication", "only 1 replica.");
+	facts.settings.accept = "t";
 	configure("topics/t", "min.insync.replicas", "2");
-	assert_list("1", "E:below-min-isr W:fewer-replicas W:mixed-replication", "fewer copies");
+	assert_list("1", too_few, "fewer copies");
 	fixture_plan_broker(fp, 1)->version = "3.6";
 	apply();
-	assert_list("1", "E:below-min-isr W:fewer-replicas W:mixed-replication", "stops producers");
+	assert_list("1", too_few, "stops producers");
 	configure("topics/t", "min.insync.replicas", "3");
 	assert_list("1,4", "W:below-min-isr", "2 replicas, but min.insync.replicas is 3");
 	assert_list("2,1", "I:order-only", "");
@@ -252,7 +256,7 @@ CLAIM(a_move_that_raises_the_min_isr_in_force_is_an_error_unless_accepted)
 	assert_found("E:outage", "--topic t --add-config min.insync.replicas=2");
 	assert_found("E:outage", "--topic t --add-config min.insync.replicas=3");
 	facts.settings.accept = "other";
-	assert_found("E:outage", "use --accept t");
+	assert_found("E:outage", "lower min ISR");
 	facts.settings.accept = "other,t";
 	assert_found("W:outage", "from 2 to 3");
 	assert_list("1/d2,2", "", "");
@@ -273,6 +277,36 @@ CLAIM(a_move_that_repairs_a_stopped_partition_is_no_outage)
 	fixture_plan_broker(fp, 2)->is_down = true;
 	apply();
 	assert_list("1,4", "", "");
+}
+
+CLAIM(only_a_new_leader_gets_the_note_about_its_risk)
+{
+	assert_list("2,1", "I:order-only", "in 1 partition. Producers without acks=all can then lose");
+	set("t", 0, "1,4");
+	assert_null(strstr(joined(plan_finding_lines(check, 9, 999, ar)), "acks=all"));
+}
+
+CLAIM(dead_replicas_give_no_protection)
+{
+	fixture_plan_topic(fp, "t", "1,2,3", 1);
+	fixture_plan_broker(fp, 3)->is_down = true;
+	apply();
+	set("t", 0, "1,3");
+	assert_contains(kinds(), "E:less-protection");
+	set("t", 0, "1,2");
+	assert_null(strstr(kinds(), "less-protection"));
+}
+
+CLAIM(an_undo_needs_no_consent_for_less_protection)
+{
+	struct plan_entry entry = entry_of("t", 0, "1");
+
+	entry.from = (const int32_t[]){ 1, 2 };
+	entry.n_from = 2;
+	plan_check_set(check, "t", 0, &entry);
+	assert_contains(kinds(), "E:less-protection");
+	plan->goal = plan_goal_undo(&plan->goal, plan->ar);
+	assert_null(strstr(kinds(), "less-protection"));
 }
 
 CLAIM(a_new_factor_for_the_whole_topic_is_no_finding)
@@ -306,11 +340,11 @@ CLAIM(sharing_a_rack_is_a_warning_if_it_can_be_avoided)
 		fixture_plan_broker(fp, id)->rack = id % 2 ? "a" : "b";
 	fixture_plan_topic(fp, "t", "1,2", 1);
 	apply();
-	assert_list("1,3", "W:rack-spread", "Brokers 1 and 3 are both in rack a");
+	assert_list("1,3", "E:less-protection", "All 2 replicas would be in rack a. Today they span 2");
 	assert_list("1,2,3", "", "");
 	fixture_plan_broker(fp, 4)->rack = "c";
 	apply();
-	assert_found("W:rack-spread", "");
+	assert_found("W:rack-spread", "Brokers 1 and 3 are both in rack a");
 }
 
 CLAIM(only_a_dir_that_receives_can_be_too_full_and_its_peak_counts)
@@ -503,12 +537,12 @@ CLAIM(filling_an_empty_broker_is_a_warning_unless_the_goal_names_it)
 	assert_found("I:not-balanced", "");
 }
 
-CLAIM(dropping_all_in_sync_replicas_is_a_warning)
+CLAIM(dropping_all_in_sync_replicas_is_a_loss)
 {
 	fixture_plan_partition(fp, "t", 0)->out_of_sync = 1;
 	apply();
 	set("t", 0, "1");
-	assert_contains(kinds(), "W:isr-dropped");
+	assert_contains(kinds(), "E:isr-dropped");
 }
 
 CLAIM(the_rest_of_a_copy_in_progress_counts_for_the_peak)
@@ -705,7 +739,7 @@ CLAIM(keeping_a_replica_that_its_broker_refuses_can_stop_producers)
 	assert_list("2,1", "I:order-only", ""); /* the broker has just started */
 	fp->fx->at += 30000;
 	apply();
-	assert_list("2,1", "W:replica-refused I:order-only", "stops producers");
+	assert_list("2,1", "E:outage W:replica-refused I:order-only", "stops producers");
 	assert_list("1,4", "", "");
 	fixture_plan_partition(fp, "t", 0)->refused = 1;
 	apply();
@@ -793,6 +827,9 @@ UNIT_MAIN()
 		WORLD_TEST(a_move_that_raises_the_min_isr_in_force_is_an_error_unless_accepted),
 		WORLD_TEST(an_outage_is_assumed_if_the_version_is_unknown),
 		WORLD_TEST(a_move_that_repairs_a_stopped_partition_is_no_outage),
+		WORLD_TEST(only_a_new_leader_gets_the_note_about_its_risk),
+		WORLD_TEST(dead_replicas_give_no_protection),
+		WORLD_TEST(an_undo_needs_no_consent_for_less_protection),
 		WORLD_TEST(a_new_factor_for_the_whole_topic_is_no_finding),
 		WORLD_TEST(a_plan_is_old_if_the_replicas_are_neither_origin_nor_target),
 		WORLD_TEST(sharing_a_rack_is_a_warning_if_it_can_be_avoided),
@@ -812,7 +849,7 @@ UNIT_MAIN()
 		WORLD_TEST(an_entry_that_misses_the_goal_is_marked),
 		WORLD_TEST(a_drain_names_a_queued_deletion_as_the_cause),
 		WORLD_TEST(filling_an_empty_broker_is_a_warning_unless_the_goal_names_it),
-		WORLD_TEST(dropping_all_in_sync_replicas_is_a_warning),
+		WORLD_TEST(dropping_all_in_sync_replicas_is_a_loss),
 		WORLD_TEST(the_rest_of_a_copy_in_progress_counts_for_the_peak),
 		WORLD_TEST(a_size_for_no_log_dir_is_a_warning),
 		WORLD_TEST(a_time_that_cannot_be_met_is_a_warning),

@@ -58,6 +58,7 @@ static void the_runs_are_written_as_they_were_read(void **state)
 	assert_run_is_whole("runs/version-6.json", 1, 0);
 	assert_run_is_whole("runs/version-7.json", 1, 0);
 	assert_run_is_whole("runs/version-8.json", 0, 2);
+	assert_run_is_whole("runs/version-9.json", 1, 0);
 	assert_run_is_whole("bbf8009b/unfinished.json", 0, 2);
 }
 

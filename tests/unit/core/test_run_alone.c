@@ -429,6 +429,7 @@ static int seconds_until_it_acts(const char *partition)
 
 	for (; fx->at < began + 200000; fx->at += 1000) {
 		poll(partition);
+		fixture_said(fx, "settings 1 min.insync.replicas=1\nsettings 2 min.insync.replicas=1");
 		if (sends_after("") || run->ended_at.ms)
 			break;
 	}

@@ -405,7 +405,9 @@ static void a_draft_keeps_its_throttles_and_accepted_outages(void **state)
 	reopen_draft();
 	assert_false(form.has_chosen_throttle);
 	assert_true(plan_form_set_throttle(&form, "3MB", NULL));
-	plan_form_accept(&form, "a");
+	harms_add(&form.confirmed, HARM_OUTAGE, "a");
+	strbuf_put(&form.accepted, "a");
+	assert_true(plan_form_set_throttle(&form, "3MB", NULL));
 	edit(a1, "2,4");
 	form.options.dir_throttle = 7000;
 	reopen_draft();
@@ -413,12 +415,13 @@ static void a_draft_keeps_its_throttles_and_accepted_outages(void **state)
 	reopen_draft();
 	assert_int_equal(form.fa.settings.throttle, 3000000);
 	assert_int_equal(form.fa.settings.dir_throttle, 7000);
-	assert_string_equal(form.fa.settings.accept, "a");
+	assert_true(harms_has(&form.confirmed, HARM_OUTAGE, "a"));
+	assert_string_equal(plan_form_accepted(&form), "a");
 	assert_true(plan_form_set_throttle(&form, "4h", NULL));
-	plan_form_accept(&form, NULL);
+	plan_form_confirm(&form, HARM_OUTAGE, false);
 	reopen_draft();
 	assert_int_equal(form.fa.settings.within, 4 * 3600 * 1000);
-	assert_null(form.fa.settings.accept);
+	assert_null(plan_form_accepted(&form));
 	assert_true(plan_form_set_throttle(&form, "none", NULL));
 	reopen_draft();
 	assert_true(form.has_chosen_throttle && form.fa.settings.throttle == 0);

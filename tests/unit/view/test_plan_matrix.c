@@ -465,17 +465,17 @@ static void fewer_replicas_need_consent_unless_the_goal_asked_for_them(void **st
 	type(TEXT_REPLICAS, "1");
 	type(TEXT_TOPICS, "a");
 	review();
-	assert_int_equal(start_form_next(&form), TEXT_CONFIRM);
+	assert_false(plan_lacks_consent(form.ed->check, HARM_LESS_PROTECTION));
 	plan_edit_replicas(form.ed, a0, (int32_t[]){ 5 }, 1);
 	commit();
-	assert_int_equal(plan_edit_count_shrunk(form.ed), 0);
+	assert_int_equal(plan_harmed_partitions(form.ed->check, HARM_LESS_PROTECTION), 0);
 	plan_edit_undo(form.ed);
 
 	plan_cells_remove(form.ed, (struct plan_keys){ .v = &b0, .n = 1 }, 1);
 	commit();
-	assert_int_equal(start_form_next(&form), BOX_FEWER);
+	assert_true(plan_lacks_consent(form.ed->check, HARM_LESS_PROTECTION));
 	review();
-	assert_int_equal(plan_edit_count_shrunk(form.ed), 1);
+	assert_int_equal(plan_harmed_partitions(form.ed->check, HARM_LESS_PROTECTION), 1);
 }
 
 static void a_plan_with_changes_never_has_nothing_to_do(void **state)

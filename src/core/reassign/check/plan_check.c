@@ -53,6 +53,7 @@ static void count_row(struct plan_check *ck, const struct check_row *row, int si
 			ck->by_severity[kind_severity(row->kinds[i])] += (size_t)sign;
 	count_topic(ck, row->topic, 1);
 
+	count_harms(ck, row, sign);
 	for (int mark = 0; mark < MARKS; mark++)
 		ck->by_mark[mark] += (size_t)sign * (row->marks >> mark & 1);
 	for (int id = 0; row->differences && id < DEFAULTS; id++)
@@ -245,7 +246,7 @@ void plan_check_free(struct plan_check **pp)
 	layout_free(&ck->layout);
 	layout_free(&ck->next_layout);
 	ids_fini(&ck->racks);
-	pattern_free(&ck->accepted);
+	pattern_free(&ck->consent.pattern);
 	defaults_free(&ck->defaults);
 	throttle_facts_fini(&ck->throttles);
 	arena_free(&ck->scratch);
@@ -381,9 +382,10 @@ void plan_check_later(struct plan_check *ck)
 	plan_free(&ck->requested);
 	ck->requested = plan_of_znode(&ck->fa->cl->zk.reassign);
 	read_racks(ck);
-	pattern_free(&ck->accepted);
-	ck->accepted = plan_accepted_new(&ck->fa->settings);
-	ck->accepts_loss = ck->fa->accepts_loss;
+	pattern_free(&ck->consent.pattern);
+	ck->consent = (struct consent){ .accepts_loss = ck->fa->accepts_loss,
+		.pattern = plan_accepted_new(&ck->fa->settings),
+		.confirmed = ck->fa->confirmed };
 	defaults_free(&ck->defaults);
 	ck->defaults = defaults_new(ck->fa->cl);
 	throttle_facts_read(&ck->throttles, ck->fa->cl);

@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/tool_command.h"
+#include "core/reassign/leader_outage.h"
 #include "core/reassign/plan_loss.h"
 #include "core/removal/newcomer.h"
 #include "plan_check_impl.h"
@@ -43,6 +44,21 @@ static bool is_loss(const struct entry_diff *df, const struct newcomer_loss *los
 	return loss->cause != LOSS_NONE && !(is_uncounted && df->ck->fa->is_preview);
 }
 
+/* A list that is too short for the min ISR has a finding of its own. */
+static bool is_too_short(const struct entry_diff *df)
+{
+	return df->entry->n_replicas < df->min_isr && df->change >= PLAN_ORDER;
+}
+
+/* Valid until the next diff_init. */
+static const struct leader_outage *outages_of(
+	const struct entry_diff *df, const struct newcomer *nc)
+{
+	if (nc->broker != final_leader(df))
+		return NULL;
+	return leader_outages_of(nc, df->entry, df->ck->scratch);
+}
+
 /* The settings that get a warning: those that no error of this entry explains. */
 static uint32_t other_differences(
 	const struct entry_diff *df, const struct newcomer *nc, const struct newcomer_loss *loss)
@@ -51,8 +67,11 @@ static uint32_t other_differences(
 
 	if (is_loss(df, loss) && loss->setting != DEFAULTS)
 		differences &= ~(1u << loss->setting);
-	if (df->entry->n_replicas < df->min_isr && df->change >= PLAN_ORDER)
+	if (is_too_short(df))
 		differences &= ~(1u << DEFAULT_MIN_ISR);
+	for (const struct leader_outage *it = outages_of(df, nc); it; it = it->next)
+		if (it->setting != DEFAULTS)
+			differences &= ~(1u << it->setting);
 	return differences;
 }
 
@@ -66,7 +85,6 @@ static const char *cure_text(const struct newcomer *nc)
 
 void check_entry_loss(struct report *rp, const struct entry_diff *df)
 {
-	enum kind kind = df->ck->accepts_loss ? KIND_DATA_LOSS_ACCEPTED : KIND_DATA_LOSS;
 	struct newcomer nc;
 
 	for (size_t i = 0; i < df->entry->n_replicas; i++) {
@@ -76,9 +94,31 @@ void check_entry_loss(struct report *rp, const struct entry_diff *df)
 
 		if (!is_loss(df, &loss))
 			continue;
-		REPORT(rp, kind, nc.broker, arena_printf(rp->ar, "%d deletes records", nc.broker),
-			"%s %s", newcomer_loss_text(&nc, &loss, rp->ar), cure_text(&nc));
+		if (report_harm(rp, df, KIND_DATA_LOSS, df->tp->name))
+			report_text(rp, nc.broker,
+				arena_printf(rp->ar, "%d deletes records", nc.broker), "%s %s",
+				newcomer_loss_text(&nc, &loss, rp->ar), cure_text(&nc));
 		return;
+	}
+}
+
+void check_next_leader(struct report *rp, const struct entry_diff *df)
+{
+	int32_t leader = final_leader(df);
+
+	if (df->change == PLAN_NONE || leader == df->pt->leader ||
+		!cluster_broker_find(df->cl, leader))
+		return;
+	struct newcomer nc = newcomer_of(df->ck->defaults, df->tp, df->pt, leader);
+
+	for (const struct leader_outage *it = outages_of(df, &nc); it; it = it->next) {
+		const char *name = leader_outage_name(it, df->tp->name, &df->ck->consent);
+
+		if (it->setting == DEFAULT_MIN_ISR && is_too_short(df))
+			continue;
+		if (report_harm(rp, df, KIND_OUTAGE, name))
+			report_text(rp, leader, "stops clients", "%s Put another replica first.",
+				it->text);
 	}
 }
 
@@ -192,35 +232,23 @@ static const char *keep_command(const struct plan_check *ck, const char *topic, 
 
 struct plan_losses plan_losses_of(const struct plan_check *ck, struct arena *ar)
 {
-	struct plan_losses all = { .is_accepted = ck->accepts_loss };
+	struct plan_losses all = { 0 };
 
-	if (plan_losing_partitions(ck) == 0)
+	if (ck->by_harm[HARM_LOSS] == 0)
 		return all;
 	all.v = arena_alloc(ar, ck->n_topics * sizeof(*all.v));
 	for (size_t at = 0; at < ck->n_rows; at++) {
 		const char *topic = ck->plan->v[at].topic;
 
-		if (!has_mark(ck, at, MARK_LOSES))
+		if (!(ck->rows[at]->harms & 1 << HARM_LOSS))
 			continue;
 		if (all.n == 0 || !str_same(all.v[all.n - 1].topic, topic))
 			all.v[all.n++] = (struct plan_loss){ .topic = arena_strdup(ar, topic),
 				.keep = keep_command(ck, topic, ar) };
-		if (has_mark(ck, at, MARK_LEADER_LOSES))
+		if (!has_mark(ck, at, MARK_LOSES) || has_mark(ck, at, MARK_LEADER_LOSES))
 			all.v[all.n - 1].keep = NULL;
 	}
 	return all;
-}
-
-size_t plan_losing_partitions(const struct plan_check *ck)
-{
-	return ck->by_mark[MARK_LOSES];
-}
-
-bool plan_has_other_errors(const struct plan_check *ck)
-{
-	size_t n_losses = ck->accepts_loss ? 0 : plan_losing_partitions(ck);
-
-	return plan_check_totals(ck).n_errors > n_losses;
 }
 
 bool plan_awaits_configs(const struct plan_check *ck)

@@ -331,88 +331,6 @@ static void check_old_plan(struct report *rp, const struct entry_diff *df)
 			ids_text(entry->replicas, entry->n_replicas, rp->ar));
 }
 
-static void check_replication(struct report *rp, const struct entry_diff *df)
-{
-	int n = df->entry->n_replicas;
-	const char *plural = n == 1 ? "" : "s";
-
-	if (n < df->n_present && n >= df->min_isr && (n == 1 || n == df->min_isr))
-		REPORT(rp, KIND_NO_SPARE_REPLICA, BROKER_NONE, "no spare replica",
-			"The partition keeps only %d replica%s. %s", n, plural,
-			n == 1 ? "If its disk fails, the data is lost."
-			       : arena_printf(rp->ar, "The loss of one broker stops %s.",
-					 kafka_stopped_clients(df->cl, df->pt->leader)));
-	if (n != df->n_present)
-		REPORT(rp, KIND_MIXED_REPLICATION, BROKER_NONE,
-			BRIEF("%d replica%s, was %d", n, plural, df->n_present),
-			"The replication factor changes from %d to %d and then differs from other "
-			"partitions of the topic.",
-			df->n_present, n);
-}
-
-static const char *rack_of(const struct cluster *cl, int32_t id)
-{
-	return plan_rack(cluster_broker_find(cl, id));
-}
-
-int32_t first_in_rack(const struct cluster *cl, const int32_t *ids, size_t n, const char *rack)
-{
-	for (size_t i = 0; rack && i < n; i++)
-		if (str_same(rack_of(cl, ids[i]), rack))
-			return ids[i];
-	return BROKER_NONE;
-}
-
-struct spread {
-	size_t n_racks;  /* a broker without a known rack counts as a rack */
-	int32_t pair[2]; /* two brokers in one rack */
-};
-
-static struct spread spread_of(const struct cluster *cl, const int32_t *ids, size_t n)
-{
-	struct spread spread = { .n_racks = n };
-
-	for (size_t i = 1; i < n; i++) {
-		int32_t other = first_in_rack(cl, ids, i, rack_of(cl, ids[i]));
-
-		if (other != BROKER_NONE)
-			spread = (struct spread){ spread.n_racks - 1, { other, ids[i] } };
-	}
-	return spread;
-}
-
-static bool has_unused_rack(const struct plan_check *ck, const struct plan_entry *entry)
-{
-	const struct cluster *cl = ck->fa->cl;
-
-	for (size_t i = 0; i < ck->racks.n; i++) {
-		const char *rack = rack_of(cl, ck->racks.v[i]);
-
-		if (rack &&
-			first_in_rack(cl, entry->replicas, entry->n_replicas, rack) == BROKER_NONE)
-			return true;
-	}
-	return false;
-}
-
-static void check_racks(struct report *rp, const struct entry_diff *df)
-{
-	size_t n = df->entry->n_replicas;
-	struct spread now, then = spread_of(df->cl, df->entry->replicas, n);
-	const char *rack;
-
-	if (then.n_racks == n)
-		return;
-	now = spread_of(df->cl, df->present, df->n_present);
-	if (then.n_racks >= now.n_racks &&
-		(n - then.n_racks <= df->n_present - now.n_racks ||
-			!has_unused_rack(df->ck, df->entry)))
-		return;
-	rack = rack_of(df->cl, then.pair[0]);
-	REPORT(rp, KIND_RACK_SPREAD, then.pair[1], BRIEF("2 replicas in %s", rack),
-		"Brokers %d and %d are both in rack %s.", then.pair[0], then.pair[1], rack);
-}
-
 static void check_source(struct report *rp, const struct entry_diff *df)
 {
 	if (df->pt->flags & PT_OFFLINE)
@@ -478,7 +396,9 @@ static void check_isr_kept(struct report *rp, const struct entry_diff *df)
 	for (size_t i = 0; i < isr.n; i++)
 		if (plan_entry_has(df->entry, isr.v[i]))
 			return;
-	REPORT(rp, KIND_ISR_DROPPED, isr.v[0], "drops the ISR",
+	if (!report_harm(rp, df, KIND_ISR_DROPPED, df->tp->name))
+		return;
+	report_text(rp, isr.v[0], "drops the ISR",
 		"The list drops %s %s. The other replicas may lack records, so the plan "
 		"can lose data. Keep an in-sync replica.",
 		isr.n == 1 ? "the only in-sync replica, on broker"
@@ -517,6 +437,7 @@ void check_entry_rules(struct report *rp, const struct entry_diff *df)
 	}
 	if (df->is_valid) {
 		check_entry_loss(rp, df);
+		check_next_leader(rp, df);
 		check_entry_goal(rp, df);
 	}
 	if (df->is_valid && df->change >= PLAN_ORDER) {
@@ -528,8 +449,7 @@ void check_entry_rules(struct report *rp, const struct entry_diff *df)
 		check_source(rp, df);
 		check_isr_kept(rp, df);
 		check_unclean_election(rp, df);
-		check_replication(rp, df);
-		check_racks(rp, df);
+		check_entry_protection(rp, df);
 	}
 	if (df->change == PLAN_ORDER)
 		note_order(rp, df);

@@ -10,6 +10,7 @@
 #include "core/configs/defaults.h"
 #include "core/reassign/forecast.h"
 #include "core/reassign/plan_goal.h"
+#include "core/reassign/plan_harms.h"
 #include "core/throttles/throttle_effect.h"
 
 enum kind {
@@ -78,6 +79,7 @@ struct check_row {
 	uint32_t differences;            /* the brokers' defaults that get a warning */
 	uint32_t marks;
 	uint8_t change;
+	uint8_t harms, unaccepted; /* a bit for each enum harm */
 };
 
 /* A finding of reader or goal about a partition. */
@@ -102,11 +104,10 @@ struct plan_check {
 	struct plan *requested;      /* the content of /admin/reassign_partitions */
 	struct inherited *inherited; /* sorted by partition */
 	size_t n_inherited;
-	bool *is_withdrawn;       /* for each of plan->findings; NULL: none is */
-	struct ids racks;         /* one live broker of each rack */
-	struct pattern *accepted; /* settings.accept; may be NULL */
+	bool *is_withdrawn;     /* for each of plan->findings; NULL: none is */
+	struct ids racks;       /* one live broker of each rack */
+	struct consent consent; /* owns its pattern */
 	struct broker_defaults *defaults;
-	bool accepts_loss;
 	struct throttle_facts throttles;
 	dur_ms measured;       /* as in struct forecast */
 	struct arena *scratch; /* cleared by diff_init */
@@ -115,6 +116,8 @@ struct plan_check {
 	struct map *topics; /* struct topic_sums */
 	size_t n_topics, n_missing_topics, n_shrunk;
 	size_t by_severity[SEVERITY_ERROR + 1], by_mark[MARKS], by_difference[DEFAULTS];
+	size_t by_harm[HARMS], by_unaccepted[HARMS]; /* rows */
+	size_t n_harm_errors;                        /* findings */
 	uint64_t bytes;
 	struct plan_loads *loads;
 
@@ -157,7 +160,9 @@ struct report {
 	uint32_t n_found[KINDS];
 	const struct check_row *row; /* NULL: the whole plan */
 	struct plan_finding finding; /* being made */
-	struct arena *ar;            /* for the parts of its texts */
+	struct harms *harms;         /* gets the names of `harm`; may be NULL */
+	enum harm harm;
+	struct arena *ar; /* for the parts of its texts */
 };
 
 /* plan_check.c */
@@ -195,13 +200,22 @@ void report_brokers(struct report *rp, enum kind kind, struct ids *brokers, cons
 	const char *after);
 
 /* plan_check_entry.c, plan_check_whole.c */
-/* The first of the brokers that is in `rack`, or BROKER_NONE. */
-int32_t first_in_rack(const struct cluster *cl, const int32_t *ids, size_t n, const char *rack);
 void check_entry_rules(struct report *rp, const struct entry_diff *df);
 void check_whole_rules(struct report *rp, const struct plan_check *ck);
 bool gathers_leaders(const struct plan_check *ck);
 /* Apart from the other rules, because it comes first among the warnings. */
 void check_named_dirs(struct report *rp, const struct plan_check *ck);
+
+/* plan_check_harms.c */
+/* As report_found. `kind` is the harm's error, which becomes a warning if the harm is accepted. */
+bool report_harm(struct report *rp, const struct entry_diff *df, enum kind kind, const char *name);
+void row_add_harms(struct check_row *row);
+void count_harms(struct plan_check *ck, const struct check_row *row, int sign);
+
+/* plan_check_protection.c, for valid entries that move */
+/* The first of the brokers that is in `rack`, or BROKER_NONE. */
+int32_t first_in_rack(const struct cluster *cl, const int32_t *ids, size_t n, const char *rack);
+void check_entry_protection(struct report *rp, const struct entry_diff *df);
 
 /* plan_check_min_isr.c, for valid entries */
 void check_min_isr(struct report *rp, const struct entry_diff *df);
@@ -210,6 +224,7 @@ bool is_close_to_outage(const struct entry_diff *df);
 
 /* plan_check_defaults.c */
 void check_entry_loss(struct report *rp, const struct entry_diff *df);
+void check_next_leader(struct report *rp, const struct entry_diff *df);
 void row_add_defaults(struct check_row *row, const struct entry_diff *df);
 void check_whole_defaults(struct report *rp, const struct plan_check *ck);
 

@@ -4,7 +4,6 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/cluster/tool_command.h"
-#include "core/pattern/pattern.h"
 #include "core/reassign/plan_outage.h"
 #include "plan_check_impl.h"
 
@@ -35,9 +34,8 @@ static const char *duration_text(const struct entry_diff *df, struct arena *ar)
 static void check_during_move(struct report *rp, const struct entry_diff *df)
 {
 	const struct partition *pt = df->pt;
-	bool is_accepted = pattern_matches(df->ck->accepted, df->tp->name);
 
-	if (!report_found(rp, is_accepted ? KIND_OUTAGE_ACCEPTED : KIND_OUTAGE))
+	if (!report_harm(rp, df, KIND_OUTAGE, df->tp->name))
 		return;
 	report_text(rp, BROKER_NONE, "stops clients",
 		"%s move stops %s %s. It raises the min ISR in force from %d to %d before a new "
@@ -82,7 +80,7 @@ bool is_close_to_outage(const struct entry_diff *df)
 {
 	return df->n_added > 0 && df->min_isr == df->n_present &&
 		kafka_caps_min_isr(df->cl, df->pt->leader) == KNOW_PRESENT &&
-		!pattern_matches(df->ck->accepted, df->tp->name);
+		harm_stops(HARM_OUTAGE, df->tp->name, &df->ck->consent);
 }
 
 /* A negative value removes the override. */
@@ -114,8 +112,6 @@ struct plan_outages plan_outages_of(const struct plan_check *ck, struct arena *a
 {
 	const struct cluster *cl = ck->fa->cl;
 	struct plan_outages all = { 0 };
-	bool is_accepted = true;
-	SCOPED_STRBUF(pattern);
 
 	if (plan_stopped_partitions(ck) == 0)
 		return all;
@@ -129,14 +125,11 @@ struct plan_outages plan_outages_of(const struct plan_check *ck, struct arena *a
 		all.v[all.n] = (struct plan_outage){ arena_strdup(ar, tp->name),
 			config_command(cl, tp->name, shortest, ar),
 			config_command(cl, tp->name, tp->min_isr, ar),
-			pattern_matches(ck->accepted, tp->name) };
+			!harm_stops(HARM_OUTAGE, tp->name, &ck->consent) };
 		if (kafka_pins_min_isr(cl, tp))
 			all.v[all.n].lower = all.v[all.n].restore = NULL;
-		is_accepted &= all.v[all.n++].is_accepted;
-		pattern_add_topic(&pattern, tp->name);
+		all.n++;
 	}
-	if (!is_accepted)
-		all.accept = pattern.len < PATTERN_MAX_BYTES ? arena_strdup(ar, pattern.s) : ".*";
 	return all;
 }
 

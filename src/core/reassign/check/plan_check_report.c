@@ -48,6 +48,7 @@ bool report_found(struct report *rp, enum kind kind)
 		return false;
 	rp->finding.kind = kinds[kind].name;
 	rp->finding.severity = kinds[kind].severity;
+	rp->finding.accepted_as = NULL;
 	rp->n_found[kind]++;
 	return true;
 }

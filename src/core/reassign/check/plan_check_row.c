@@ -274,6 +274,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
 	row->marks |= gets_new_leader(&df) << MARK_NEW_LEADER;
 	row->marks |= can_elect_early(&df) << MARK_ELECTS_EARLY;
+	row_add_harms(row);
 	row_add_defaults(row, &df);
 	add_steps(ck, row, &df);
 	return row;

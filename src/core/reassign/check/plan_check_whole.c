@@ -409,24 +409,30 @@ static void announce_cancel(struct report *rp, const struct plan_check *ck)
 			partitions_text(rp, ck->by_mark[MARK_MAY_STOP]));
 }
 
+#define ELECTION_RISK " Producers without acks=all can then lose their last records."
+
 /* "Up to", because the throttle and the ISR at that moment decide. */
-static void announce_early_elections(struct report *rp, const struct plan_check *ck)
+static void announce_elections(struct report *rp, const struct plan_check *ck)
 {
 	const struct plan_settings *settings = &ck->fa->settings;
 	size_t n = 0;
 
 	for (size_t at = 0; ck->by_mark[MARK_ELECTS_EARLY] && at < ck->n_rows; at++)
 		n += row_elects_early(ck, ck->rows[at], settings->throttle);
-	if (n == 0)
+	if (ck->by_mark[MARK_NEW_LEADER] == 0)
 		return;
-	if (n == ck->by_mark[MARK_NEW_LEADER])
+	if (n == 0)
+		REPORT(rp, KIND_LEADER_CHANGES, BROKER_NONE, NULL,
+			"The leader changes in %s." ELECTION_RISK,
+			partitions_text(rp, ck->by_mark[MARK_NEW_LEADER]));
+	else if (n == ck->by_mark[MARK_NEW_LEADER])
 		REPORT(rp, KIND_EARLY_LEADERS, BROKER_NONE, NULL,
-			"The leader changes in %s, possibly as the copy begins.",
+			"The leader changes in %s, possibly as the copy begins." ELECTION_RISK,
 			partitions_text(rp, n));
 	else
 		REPORT(rp, KIND_EARLY_LEADERS, BROKER_NONE, NULL,
 			"The leader changes in %s: in up to %s as the copy begins, and in the "
-			"others at the end of their moves.",
+			"others at the end of their moves." ELECTION_RISK,
 			partitions_text(rp, ck->by_mark[MARK_NEW_LEADER]), UNITS_COUNT((int64_t)n));
 }
 
@@ -451,7 +457,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_traffic_rules(rp, ck);
 	check_within(rp, ck);
 	announce_cancel(rp, ck);
-	announce_early_elections(rp, ck);
+	announce_elections(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
 		check_owners(rp, ck);

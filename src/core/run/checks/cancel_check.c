@@ -189,6 +189,27 @@ static void check_partition(struct plan *out, const struct plan_entry *entry,
 	check_dirs(out, entry, cl);
 }
 
+static void note_moved_leaders(struct plan *out, const struct run_facts *fa)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < out->n; i++) {
+		const struct plan_entry *entry = &out->v[i];
+		const struct run *run = part_other_run(fa, entry);
+		const struct partition *pt = part_lookup(fa->cl, entry);
+
+		if (run && pt && run_find(run, entry->topic, entry->partition)->has_moved_leader &&
+			pt->leader != entry->replicas[0])
+			n++;
+	}
+	if (n > 0)
+		plan_report(out, NULL, SEVERITY_INFO, "leaders-stay",
+			"The run has moved the leader of %s, and the cancel leaves it there. To "
+			"elect "
+			"the preferred leaders afterwards, use kafops elect.",
+			str_counted(out->ar, n, "partition"));
+}
+
 struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa)
 {
 	struct plan *out = part_list_moving(partitions, fa->cl);
@@ -221,6 +242,7 @@ struct plan *run_check_cancel(const struct plan *partitions, const struct run_fa
 			"No run file has the original replicas of %s. After the cancel, their "
 			"order and the preferred leader may differ.",
 			str_counted(out->ar, n_unordered, "partition"));
+	note_moved_leaders(out, fa);
 	ids_sort(&keepers);
 	if (keepers.n > 0)
 		plan_report(out, NULL, SEVERITY_WARNING, "data-stays",

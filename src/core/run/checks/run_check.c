@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/change/address_map.h"
 #include "core/cluster/unlisted.h"
+#include "core/reassign/plan_harms.h"
 #include "core/reassign/plan_loss.h"
 #include "core/run/part.h"
 
@@ -195,8 +196,8 @@ void run_note_accepted_loss(struct run *run, const struct plan_check *ck, wall_m
 		run_note(run, now, SEVERITY_WARNING,
 			"You accepted the loss of records in %s of %s%s. An undo doesn't restore "
 			"them.",
-			str_counted(ar, plan_losing_partitions(ck), "partition"), losses.v[0].topic,
-			losses.n > 1 ? " and other topics" : "");
+			str_counted(ar, plan_harmed_partitions(ck, HARM_LOSS), "partition"),
+			losses.v[0].topic, losses.n > 1 ? " and other topics" : "");
 	arena_free(&ar);
 }
 

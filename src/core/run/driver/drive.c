@@ -33,6 +33,7 @@ struct task *drive_add_task(struct driver *dr, struct run_part *part)
 
 	task->part = part;
 	task->added_at = dr->now;
+	task->source = BROKER_NONE;
 	task->early.is_sent = part->has_moved_leader;
 	array_reserve(dr->tasks, dr->cap_tasks, dr->n_tasks + 1);
 	memmove(&dr->tasks[at + 1], &dr->tasks[at], (dr->n_tasks++ - at) * sizeof(task));

@@ -10,6 +10,7 @@
 #include "core/change/move_commands.h"
 #include "core/cluster/unlisted.h"
 #include "core/configs/defaults.h"
+#include "core/harm/harm.h"
 #include "core/pattern/pattern.h"
 #include "core/run/part.h"
 #include "core/run/shares.h"
@@ -68,7 +69,6 @@ struct early_election {
 	bool is_over;     /* that replica has led, or Kafka has refused */
 	bool needs_offsets;
 	mono_ms unexpected_at; /* the last step in which the rates didn't allow for it */
-	mono_ms undo_since;    /* the cancel has restored the original list */
 };
 
 /* A partition from when it is scheduled until it has ended. */
@@ -90,7 +90,9 @@ struct task {
 	bool is_put_back;
 	bool is_outage_noted;
 	mono_ms outage_since;             /* the facts show that the move stops clients */
-	bool has_tried_cancel;            /* to end that outage */
+	bool has_tried_cancel;            /* to end that outage, or another harm */
+	int32_t source;                   /* the leader before the move; may be BROKER_NONE */
+	mono_ms harm_since;               /* the brokers differ in a way that may do harm */
 	bool needs_config, needs_offsets; /* in this step, to compare brokers that differ */
 	struct early_election early;
 	struct dir_task dirs[];
@@ -265,7 +267,8 @@ struct driver {
 	mono_ms burst_used_at;     /* by the previous process or run */
 	mono_ms paid_at;           /* of the budgets */
 	mono_ms started_at, arrived_at; /* of the last partition */
-	mono_ms sizes_from; /* the run waits for reports of log dirs from this time on */
+	mono_ms sizes_from;    /* the run waits for reports of log dirs from this time on */
+	mono_ms settings_from; /* the same for the brokers' settings */
 	const struct run_part *unmarked[UNMARKED_MAX];
 	size_t n_unmarked;
 	mono_ms scanned_at; /* for those */
@@ -359,9 +362,19 @@ static inline bool drive_is_queued(const struct driver *dr, const struct run_par
 	return part->state == PART_WAITING && !dr->task_of[part - dr->run->parts];
 }
 
+/* A run that an earlier release has started has no record of some consents. */
+static inline struct consent drive_consent(const struct driver *dr, const struct task *task)
+{
+	return (struct consent){ .accepts_loss =
+					 task->part->accepts_loss || !dr->run->refuses_losses,
+		.pattern = dr->accepted };
+}
+
 static inline bool drive_accepts_outage(const struct driver *dr, const struct task *task)
 {
-	return !dr->run->refuses_outages || pattern_matches(dr->accepted, task->tp->name);
+	struct consent consent = drive_consent(dr, task);
+
+	return !dr->run->refuses_outages || !harm_stops(HARM_OUTAGE, task->tp->name, &consent);
 }
 
 /* The broker is receiving a copy from the leader, or is about to. */
@@ -407,14 +420,18 @@ void early_election_follow(struct driver *dr, struct task *task);
 /* Call it before the run is saved for the request. */
 void early_election_note_request(struct task *task);
 void early_election_note_answer(struct driver *dr, struct task *task, bool may_have_effect);
-/* After a cancel has restored the list. True: nothing remains to be done. */
-bool early_election_undo(struct driver *dr, struct task *task);
+/* After a cancel has restored the list. */
+void early_election_note_cancel(struct driver *dr, struct task *task);
 void early_election_add_needs(const struct driver *dr, struct need_list *needs);
 
 /* recheck.c. Call it in each step, also while the data is stale. */
 void recheck_watch_brokers(struct driver *dr);
-/* False: the waiting partition needs more facts, or has failed because it would lose records. */
-bool recheck_allows(struct driver *dr, struct task *task);
+/* False: the waiting partition needs more facts, or has failed because it would do harm. */
+bool recheck_allows_start(struct driver *dr, struct task *task);
+/* Cancels the move if it would now do harm. */
+void recheck_copy(struct driver *dr, struct task *task);
+/* As recheck_allows_start, for the election and the end of a partition that has arrived. */
+bool recheck_allows_end(struct driver *dr, struct task *task);
 void recheck_add_needs(const struct driver *dr, struct need_list *needs);
 
 /* dirs.c: the same for its log dirs. True: nothing remains to be done. */

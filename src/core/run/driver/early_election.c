@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Elects a partition's new leader as its copy begins, and the old leader after a cancel.
+ * Elects a partition's new leader as its copy begins.
  *
  * A copy comes from the leader, so a drained broker would send all partitions that it leads. While
  * a partition moves, its list begins with the target, and a preferred election picks that replica.
  * The election is only an optimization: in doubt it is left to the end of the move.
+ * A cancel doesn't undo it, because each election can cost producers their last records.
  */
 #include "core/removal/succession.h"
 #include "core/run/run_counts.h"
@@ -13,14 +14,14 @@
 
 enum { OFFSETS_MS = 30000 }; /* the wait for the offsets of a replica that is smaller */
 
-static enum succession judge(struct driver *dr, struct task *task, int32_t broker, mono_ms since)
+static enum succession judge(struct driver *dr, struct task *task, int32_t broker)
 {
 	struct newcomer nc = newcomer_of(drive_defaults(dr), task->tp, task->pt, broker);
 	enum succession verdict = succession_of(&nc);
 
 	if (verdict != SUCCESSION_UNCHECKED)
 		return verdict;
-	if (since.ms && drive_is_past(dr, since, OFFSETS_MS))
+	if (drive_is_past(dr, task->added_at, OFFSETS_MS))
 		return SUCCESSION_UNSAFE;
 	task->early.needs_offsets = true;
 	return verdict;
@@ -61,7 +62,7 @@ void early_election_review(struct driver *dr, struct task *task)
 	if (task->pt->leader == first)
 		early->is_over = true;
 	if (!early->is_over && is_wanted(dr, task))
-		verdict = judge(dr, task, first, task->added_at);
+		verdict = judge(dr, task, first);
 	/* The next round would forget the offsets, and the partition may not have started yet. */
 	if (verdict == SUCCESSION_SAFE && had_need)
 		early->needs_offsets = true;
@@ -94,8 +95,7 @@ void early_election_follow(struct driver *dr, struct task *task)
 
 void early_election_note_request(struct task *task)
 {
-	if (task->pt->leader == task->part->original.replicas[0])
-		task->part->has_moved_leader = true;
+	task->part->has_moved_leader = true;
 }
 
 void early_election_note_answer(struct driver *dr, struct task *task, bool may_have_effect)
@@ -107,68 +107,23 @@ void early_election_note_answer(struct driver *dr, struct task *task, bool may_h
 	task->part->has_moved_leader &= task->early.is_sent;
 }
 
-static bool has_sizes_from(const struct driver *dr, int32_t broker, mono_ms since)
-{
-	const struct broker *br = cluster_broker_find(dr->cl, broker);
-
-	return br && br->disks_asked.ms >= since.ms;
-}
-
-/* Why the old leader can't be elected. NULL: the run still tries. */
-static const char *try_undo(struct driver *dr, struct task *task)
-{
-	mono_ms since = task->early.undo_since;
-	int32_t old_leader = task->part->original.replicas[0];
-	enum succession verdict = judge(dr, task, old_leader, since);
-	bool is_recent = has_sizes_from(dr, old_leader, since) &&
-		has_sizes_from(dr, task->pt->leader, since);
-
-	if (!ids_has(task->pt->isr, task->pt->n_isr, old_leader))
-		return "The old leader is not in sync. When it is, run kafops elect.";
-	/* A resumed run may still lack a fact. */
-	if (verdict == SUCCESSION_UNSAFE && drive_is_past(dr, since, SETTLE_MS))
-		return "An election may not be safe. Check it with kafops elect.";
-	if (drive_is_past(dr, since, PATIENCE_MS))
-		return "The election has had no effect. Try it with kafops elect.";
-	if (verdict == SUCCESSION_SAFE && is_recent && follow_require(task, NEED_ELECTION))
-		return drive_text(dr, "The election failed: %s", task->attempt.error);
-	return NULL;
-}
-
 /* The partition's error also reaches a cancel that was given in another process. */
-static void keep_new_leader(struct driver *dr, struct task *task, const char *text)
+void early_election_note_cancel(struct driver *dr, struct task *task)
 {
-	task->need = NEED_NOTHING;
-	drive_note_part(dr, task->part, SEVERITY_WARNING, text);
-	if (!task->part->error)
-		task->part->error = arena_strdup(dr->run->ar, text);
-}
-
-bool early_election_undo(struct driver *dr, struct task *task)
-{
-	const struct run_part *part = task->part;
-	int32_t leader = task->pt->leader, preferred = part->original.replicas[0];
+	struct run_part *part = task->part;
+	int32_t leader = task->pt->leader;
+	int32_t preferred = part->original.replicas[0];
 
 	if (!task->early.is_sent || leader != part->target.replicas[0] || leader == preferred)
-		return true;
-	if (!part->has_moved_leader) {
-		keep_new_leader(dr, task,
-			drive_text(dr,
-				"After the cancel, broker %d leads. The old leader wasn't the "
-				"preferred one, so Kafka can't elect it again.",
-				leader));
-		return true;
-	}
-	if (!task->early.undo_since.ms)
-		task->early.undo_since = dr->now;
-	const char *why = try_undo(dr, task);
+		return;
+	const char *text = arena_printf(dr->run->ar,
+		"After the cancel, broker %d still leads. To make broker %d the leader, use kafops "
+		"elect.",
+		leader, preferred);
 
-	if (!why)
-		return false;
-	keep_new_leader(dr, task,
-		drive_text(dr, "After the cancel, broker %d leads instead of broker %d. %s", leader,
-			preferred, why));
-	return true;
+	drive_note_part(dr, part, SEVERITY_INFO, text);
+	if (!part->error)
+		part->error = text;
 }
 
 void early_election_add_needs(const struct driver *dr, struct need_list *needs)
@@ -181,9 +136,7 @@ void early_election_add_needs(const struct driver *dr, struct need_list *needs)
 	need.newcomers.v = mem_array(dr->n_tasks + 1, sizeof(*need.newcomers.v));
 	for (size_t i = 0; i < dr->n_tasks; i++) {
 		const struct task *task = dr->tasks[i];
-		const struct run_part *part = task->part;
-		const struct plan_entry *list =
-			task->early.undo_since.ms ? &part->original : &part->target;
+		const struct plan_entry *list = &task->part->target;
 
 		if (!task->early.needs_offsets)
 			continue;

@@ -29,7 +29,7 @@ static void follow_waiting(struct driver *dr, struct task *task)
 		drive_end(dr, task->part, PART_CANCELLED, NULL);
 	else if (dr->run->mode != RUN_ACTIVE || gates_of_task(dr, task))
 		task->is_put_back = true;
-	else if (recheck_allows(dr, task) && dirs_place(dr, task) &&
+	else if (recheck_allows_start(dr, task) && dirs_place(dr, task) &&
 		follow_require(task, NEED_START))
 		drive_end(dr, task->part,
 			task->attempt.has_server_error ? PART_FAILED : PART_REFUSED,
@@ -85,6 +85,7 @@ static void follow_moving(struct driver *dr, struct task *task)
 		handle_outage(dr, task);
 	else
 		task->outage_since.ms = 0;
+	recheck_copy(dr, task);
 	early_election_follow(dr, task);
 	if (!part->is_cancelling || !follow_require(task, NEED_CANCEL))
 		return;
@@ -156,7 +157,8 @@ static void follow_cancelled(struct driver *dr, struct task *task)
 					"The move is cancelled, but the order of the replicas "
 					"isn't restored: %s",
 					task->attempt.error));
-	} else if (dr->run->only_cancels ? dirs_cancel(dr, task) : early_election_undo(dr, task)) {
+	} else if (!dr->run->only_cancels || dirs_cancel(dr, task)) {
+		early_election_note_cancel(dr, task);
 		note_leftovers(dr, part);
 		drive_end(dr, part, PART_CANCELLED, NULL);
 	}
@@ -276,7 +278,7 @@ static void follow_arrived(struct driver *dr, struct task *task)
 		return;
 	if (!task->awaited_at.ms)
 		task->awaited_at = dr->now;
-	if (!verify_isr(dr, task))
+	if (!verify_isr(dr, task) || !recheck_allows_end(dr, task))
 		return;
 	if (!follow_wants_election(dr, task)) {
 		drive_end(dr, part, PART_DONE, NULL);

@@ -178,8 +178,6 @@ void needs_hasten_sizes(struct driver *dr)
 		dr->sizes_from = dr->now;
 	for (size_t i = 0; dr->may_start && i < dr->n_tasks; i++)
 		dr->sizes_from = mono_latest(dr->sizes_from, budget_size_expired(dr, dr->tasks[i]));
-	for (size_t i = 0; i < dr->n_tasks; i++)
-		dr->sizes_from = mono_latest(dr->sizes_from, dr->tasks[i]->early.undo_since);
 }
 
 void run_add_needs(const struct run *run, struct need_list *needs)

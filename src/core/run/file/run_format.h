@@ -7,7 +7,7 @@
 
 #include "core/run/run.h"
 
-enum { RUN_FILE_VERSION = 9 }; /* older versions only lack some optional fields */
+enum { RUN_FILE_VERSION = 10 }; /* older versions only lack some optional fields */
 
 enum field_type {
 	FIELD_TEXT,

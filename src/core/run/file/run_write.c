@@ -168,6 +168,7 @@ const struct run_field run_fields[] = {
 	{ "fill_percent", FIELD_I32, MAY(run, settings.plan.fill_percent), .max = 100 },
 	{ "refuses_outages", FIELD_BOOL, MAY(run, refuses_outages) },
 	{ "refuses_losses", FIELD_BOOL, MAY(run, refuses_losses) },
+	{ "refuses_leaders", FIELD_BOOL, MAY(run, refuses_leaders) },
 	{ "accept", FIELD_TEXT, MAY(run, settings.plan.accept) },
 	{ "parallel", FIELD_I32, MAY(run, settings.plan.parallel) },
 	{ "no_wait", FIELD_BOOL, MAY(run, settings.no_wait) },
