@@ -133,8 +133,9 @@ static void put_advice(struct strbuf *out, const struct judged_dir *fd, struct a
 	const struct plan_check *ck = fd->ck;
 	const struct dir_use *use = &fd->uses[fd->at];
 	int64_t excess = use->final - use->volume.limit;
-	bool may_balance_dirs =
-		last_goal(ck)->kind != GOAL_BALANCE_DIRS && disks_unread(fd->br->disks) == 0;
+	const struct goal *goal = last_goal(ck);
+	bool has_balanced_dirs = goal && goal->kind == GOAL_BALANCE_DIRS;
+	bool may_balance_dirs = !has_balanced_dirs && disks_unread(fd->br->disks) == 0;
 
 	if (excess > use->final_logs) {
 		strbuf_printf(out,
