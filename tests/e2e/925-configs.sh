@@ -32,7 +32,7 @@ covers()
 {
     local topic=$1 left=$3 forecast removed group lost
     has_shrunk() { [ "$(offsets "$topic" | wc -l)" -le "$left" ]; }
-    is "$topic: $2 is set" "$(edit "$topic" "$2" "$4")" '0 set'
+    is "$topic: $2 is set" "$(edit "$topic" "$2" "$4" --accept-data-loss)" '0 set'
     WAIT=90 poll has_shrunk
     offsets "$topic" >left
     forecast=$(jq '.items[0].records_removed' "$topic.json") removed=$((3000 - $(wc -l <left)))
@@ -100,7 +100,8 @@ edit undated --add-config retention.ms=5h >/dev/null
 is '... and so are records without a time' "$(findings undated)" 'no-timestamps 100'
 
 isolated "$KAFOPS" configs "${connect[@]}" --topic stopped --add-config retention.ms=5h >advice 2>&1
-edit stopped --add-config retention.ms=5h >/dev/null
+is 'a retention that costs a reader records needs consent' "$(edit stopped --add-config retention.ms=5h)" '3 refused'
+edit stopped --add-config retention.ms=5h --accept-data-loss >/dev/null
 is 'a reader is told what it loses, and what it misses' \
     "$(jq -c '.items[0].readers[] | select(.group == "unaided") | [.lost_at_most, .missed_at_most]' stopped.json)" '[1450,2950]'
 poll is_cut stopped

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash disable=SC2034,SC2154,SC2317  # the test reads and sets the variables
 #
-# The harms of each change of include/core/change/commands.def, for 352-no-harm-is-sent-without-consent.sh.
+# The harms of each change of include/core/change/commands.def, for 355-no-harm-is-sent-without-consent.sh.
 # The function harms_ID sets:
 #   batch      the arguments, for the topics x.1, x_1 and y
 #   keys_of    the keys that begin the change for the selected topics
