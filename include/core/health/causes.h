@@ -5,7 +5,7 @@
 
 #include "core/health/report.h"
 
-/* The first three lead the list. The others are sorted by their harm, then in this order. */
+/* The first three lead the list. The others are sorted by their hurt, then in this order. */
 enum health_cause_kind {
 	CAUSE_NO_CONTROLLER,
 	CAUSE_PROBLEM, /* a critical one */
@@ -27,7 +27,7 @@ enum health_cause_kind {
 	CAUSE_KINDS
 };
 
-/* A partition counts only for its worst harm, but can have several causes. */
+/* A partition counts only for its worst hurt, but can have several causes. */
 enum hurt_kind {
 	HURT_OFFLINE,
 	/* The leader's replica is in a failed log dir, and a KRaft controller doesn't know that:
@@ -46,8 +46,8 @@ struct backlog {
 };
 
 /* What each cause does to one topic. {0} is empty. */
-struct topic_harms {
-	struct topic_harm {
+struct topic_hurts {
+	struct topic_hurt {
 		enum health_cause_kind kind;
 		int32_t broker;
 		uint32_t n_partitions[HURT_KINDS];
@@ -59,9 +59,9 @@ struct topic_harms {
 };
 
 /* `failed` lists the brokers with an offline log dir. If empty, healthy topics are skipped. */
-void topic_harms_find(struct topic_harms *harms, const struct cluster *cl, const struct topic *tp,
+void topic_hurts_find(struct topic_hurts *hurts, const struct cluster *cl, const struct topic *tp,
 	const struct ids *failed);
-void topic_harms_fini(struct topic_harms *harms);
+void topic_hurts_fini(struct topic_hurts *hurts);
 
 enum { HURT_NAMED = 8 };
 
@@ -96,9 +96,9 @@ struct health_causes {
 	size_t n, cap;
 };
 
-/* The caller keeps the sum over all topics until a topic's harms change. */
+/* The caller keeps the sum over all topics until a topic's hurts change. */
 void health_causes_add(
-	struct health_causes *sum, const char *topic, const struct topic_harms *harms);
+	struct health_causes *sum, const char *topic, const struct topic_hurts *hurts);
 /* Replaces `out` with all causes, worst first. Reads no partitions. */
 void health_causes_of(struct health_causes *out, const struct health_causes *sum,
 	const struct health_input *in, const struct health_report *report);

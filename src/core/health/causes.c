@@ -24,33 +24,33 @@ static void backlog_add(struct backlog *sum, struct backlog more)
 	sum->is_unmeasured |= more.is_unmeasured;
 }
 
-static struct topic_harm *blame(struct topic_harms *harms, const struct partition *pt,
+static struct topic_hurt *blame(struct topic_hurts *hurts, const struct partition *pt,
 	enum health_cause_kind kind, int32_t broker)
 {
-	enum hurt_kind harm = pt->flags & PT_UNDER_MIN ? HURT_UNDER_MIN : HURT_UNDER;
+	enum hurt_kind hurt = pt->flags & PT_UNDER_MIN ? HURT_UNDER_MIN : HURT_UNDER;
 	size_t i = 0;
 
-	while (i < harms->n && (harms->v[i].kind != kind || harms->v[i].broker != broker))
+	while (i < hurts->n && (hurts->v[i].kind != kind || hurts->v[i].broker != broker))
 		i++;
-	if (i == harms->n) {
-		array_insert(harms->v, harms->n, i);
-		harms->v[i] = (struct topic_harm){ kind, broker, .backlog.throttle = INT64_MAX };
+	if (i == hurts->n) {
+		array_insert(hurts->v, hurts->n, i);
+		hurts->v[i] = (struct topic_hurt){ kind, broker, .backlog.throttle = INT64_MAX };
 	}
 	if (kind == CAUSE_DIR_OFFLINE && broker == pt->leader)
-		harm = HURT_UNUSABLE;
+		hurt = HURT_UNUSABLE;
 	if (pt->flags & PT_OFFLINE)
-		harm = HURT_OFFLINE;
-	struct topic_harm *found = &harms->v[i];
-	uint32_t n_in_sync = harm == HURT_OFFLINE ? 0 : pt->n_isr;
+		hurt = HURT_OFFLINE;
+	struct topic_hurt *found = &hurts->v[i];
+	uint32_t n_in_sync = hurt == HURT_OFFLINE ? 0 : pt->n_isr;
 
-	if (found->n_partitions[harm] == 0 || n_in_sync < found->fewest_in_sync[harm])
-		found->fewest_in_sync[harm] = n_in_sync;
-	found->n_partitions[harm]++;
+	if (found->n_partitions[hurt] == 0 || n_in_sync < found->fewest_in_sync[hurt])
+		found->fewest_in_sync[hurt] = n_in_sync;
+	found->n_partitions[hurt]++;
 	return found;
 }
 
 /* Only a replica that can become the leader ends the outage. */
-static void blame_offline(struct topic_harms *harms, const struct cluster *cl,
+static void blame_offline(struct topic_hurts *hurts, const struct cluster *cl,
 	const struct topic *tp, const struct partition *pt)
 {
 	struct ids candidates = health_candidates(pt);
@@ -64,11 +64,11 @@ static void blame_offline(struct topic_harms *harms, const struct cluster *cl,
 
 		if (!is_down && !health_is_in_offline_dir(cl, tp, pt, id))
 			continue;
-		blame(harms, pt, is_down ? CAUSE_BROKER_DOWN : CAUSE_DIR_OFFLINE, id);
+		blame(hurts, pt, is_down ? CAUSE_BROKER_DOWN : CAUSE_DIR_OFFLINE, id);
 		is_explained = true;
 	}
 	if (!is_explained)
-		blame(harms, pt, CAUSE_NO_LEADER, BROKER_NONE);
+		blame(hurts, pt, CAUSE_NO_LEADER, BROKER_NONE);
 }
 
 static bool is_removing(const struct partition *pt, int32_t id)
@@ -96,7 +96,7 @@ static int32_t lost_target(const struct cluster *cl, const struct partition *pt)
 	return lost;
 }
 
-static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
+static void blame_followers(struct topic_hurts *hurts, const struct cluster *cl,
 	const struct topic *tp, const struct partition *pt, const struct under_lists *lists)
 {
 	int32_t lost = pt->n_removing > 0 ? lost_target(cl, pt) : BROKER_NONE;
@@ -110,74 +110,74 @@ static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
 		if (cluster_broker_alive(cl, it.broker) != KNOW_ABSENT)
 			under_cause_of_replica(cl, tp, pt, lists, &it);
 		if (it.cause == UNDER_BROKER_DOWN)
-			blame(harms, pt, CAUSE_BROKER_DOWN, it.broker);
+			blame(hurts, pt, CAUSE_BROKER_DOWN, it.broker);
 		else if (it.cause == UNDER_DIR_OFFLINE)
-			blame(harms, pt, CAUSE_DIR_OFFLINE, it.broker);
+			blame(hurts, pt, CAUSE_DIR_OFFLINE, it.broker);
 		else if (it.cause == UNDER_SILENT)
-			blame(harms, pt, CAUSE_BROKER_SILENT, it.broker);
+			blame(hurts, pt, CAUSE_BROKER_SILENT, it.broker);
 		else if (lost != BROKER_NONE)
 			has_dropped = true;
 		else
-			backlog_add(&blame(harms, pt, CAUSE_LAGGING, it.broker)->backlog,
+			backlog_add(&blame(hurts, pt, CAUSE_LAGGING, it.broker)->backlog,
 				(struct backlog){ .bytes = it.bytes,
 					.throttle = it.rate,
 					.is_unexplained = it.cause == UNDER_UNKNOWN,
 					.is_unmeasured = it.cause == UNDER_UNMEASURED });
 	}
 	if (has_dropped && !health_misses(pt, lost))
-		blame(harms, pt, CAUSE_BROKER_DOWN, lost);
+		blame(hurts, pt, CAUSE_BROKER_DOWN, lost);
 }
 
 /* All replicas are in sync, except those that a move adds. */
 static void blame_assignment(
-	struct topic_harms *harms, const struct cluster *cl, const struct partition *pt)
+	struct topic_hurts *hurts, const struct cluster *cl, const struct partition *pt)
 {
 	const struct broker *leader = cluster_broker_find(cl, pt->leader);
 
 	/* Without the leader's version, the verdict is only the worse case. */
 	if (leader && cluster_broker_is_silent(cl, leader) &&
 		kafka_caps_min_isr(cl, leader->id) == KNOW_UNKNOWN) {
-		blame(harms, pt, CAUSE_BROKER_SILENT, leader->id);
+		blame(hurts, pt, CAUSE_BROKER_SILENT, leader->id);
 		return;
 	}
 	for (size_t i = 0; i < pt->n_adding; i++)
 		if (cluster_broker_alive(cl, partition_adding(pt)[i]) == KNOW_ABSENT) {
-			blame(harms, pt, CAUSE_BROKER_DOWN, partition_adding(pt)[i]);
+			blame(hurts, pt, CAUSE_BROKER_DOWN, partition_adding(pt)[i]);
 			return;
 		}
-	blame(harms, pt, partition_is_copying(pt) ? CAUSE_MOVE_HOLDS : CAUSE_FEW_REPLICAS,
+	blame(hurts, pt, partition_is_copying(pt) ? CAUSE_MOVE_HOLDS : CAUSE_FEW_REPLICAS,
 		BROKER_NONE);
 }
 
-void topic_harms_find(struct topic_harms *harms, const struct cluster *cl, const struct topic *tp,
+void topic_hurts_find(struct topic_hurts *hurts, const struct cluster *cl, const struct topic *tp,
 	const struct ids *failed)
 {
 	uint32_t n_hurt =
 		topic_count(&tp->counts, PT_UNDER) + topic_count(&tp->counts, PT_UNDER_MIN);
 	struct under_lists lists;
 
-	topic_harms_fini(harms);
+	topic_hurts_fini(hurts);
 	if (tp->deleting || (n_hurt == 0 && failed->n == 0))
 		return;
 	lists = under_lists_of(tp);
 	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
 		if (pt->flags & PT_OFFLINE)
-			blame_offline(harms, cl, tp, pt);
+			blame_offline(hurts, cl, tp, pt);
 		else if (ids_has(failed->v, failed->n, pt->leader) &&
 			health_is_in_offline_dir(cl, tp, pt, pt->leader))
-			blame(harms, pt, CAUSE_DIR_OFFLINE, pt->leader);
+			blame(hurts, pt, CAUSE_DIR_OFFLINE, pt->leader);
 		else if (pt->flags & PT_UNDER)
-			blame_followers(harms, cl, tp, pt, &lists);
+			blame_followers(hurts, cl, tp, pt, &lists);
 		else if (pt->flags & PT_UNDER_MIN)
-			blame_assignment(harms, cl, pt);
+			blame_assignment(hurts, cl, pt);
 	}
 	under_lists_fini(&lists);
 }
 
-void topic_harms_fini(struct topic_harms *harms)
+void topic_hurts_fini(struct topic_hurts *hurts)
 {
-	mem_free(&harms->v);
-	harms->n = 0;
+	mem_free(&hurts->v);
+	hurts->n = 0;
 }
 
 /* ---- all topics ---- */
@@ -229,17 +229,17 @@ static void hurt_add(struct hurt *hurt, struct hurt_topic topic)
 }
 
 void health_causes_add(
-	struct health_causes *sum, const char *topic, const struct topic_harms *harms)
+	struct health_causes *sum, const char *topic, const struct topic_hurts *hurts)
 {
-	for (size_t i = 0; i < harms->n; i++) {
-		struct health_cause *cause = add(sum, harms->v[i].kind, harms->v[i].broker, 0);
+	for (size_t i = 0; i < hurts->n; i++) {
+		struct health_cause *cause = add(sum, hurts->v[i].kind, hurts->v[i].broker, 0);
 
-		for (enum hurt_kind harm = 0; harm < HURT_KINDS; harm++)
-			hurt_add(&cause->hurt[harm],
+		for (enum hurt_kind hurt = 0; hurt < HURT_KINDS; hurt++)
+			hurt_add(&cause->hurt[hurt],
 				(struct hurt_topic){ .name = topic,
-					.n_partitions = harms->v[i].n_partitions[harm],
-					.fewest_in_sync = harms->v[i].fewest_in_sync[harm] });
-		backlog_add(&cause->backlog, harms->v[i].backlog);
+					.n_partitions = hurts->v[i].n_partitions[hurt],
+					.fewest_in_sync = hurts->v[i].fewest_in_sync[hurt] });
+		backlog_add(&cause->backlog, hurts->v[i].backlog);
 	}
 }
 
@@ -379,9 +379,9 @@ static int worst_first(const void *left, const void *right)
 	const struct health_cause *a = left, *b = right;
 	bool leads = a->kind < CAUSE_BROKER_DOWN || b->kind < CAUSE_BROKER_DOWN;
 
-	for (enum hurt_kind harm = 0; harm < HURT_UNDER && !leads; harm++)
-		if (a->hurt[harm].n_partitions != b->hurt[harm].n_partitions)
-			return a->hurt[harm].n_partitions > b->hurt[harm].n_partitions ? -1 : 1;
+	for (enum hurt_kind hurt = 0; hurt < HURT_UNDER && !leads; hurt++)
+		if (a->hurt[hurt].n_partitions != b->hurt[hurt].n_partitions)
+			return a->hurt[hurt].n_partitions > b->hurt[hurt].n_partitions ? -1 : 1;
 	if (a->kind != b->kind)
 		return a->kind < b->kind ? -1 : 1;
 	if (a->full_dir && dir_urgency_cmp(a->full_dir, b->full_dir) != 0)

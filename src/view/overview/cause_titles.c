@@ -8,14 +8,14 @@ enum { UNWRAPPED_COLUMNS = 10000 };
 
 static void sum_harms(struct health_causes *sum, const struct cluster *cl)
 {
-	struct topic_harms harms = { 0 };
-	const struct ids failed = { 0 }; /* they only add harms to a cause that is found anyway */
+	struct topic_hurts hurts = { 0 };
+	const struct ids failed = { 0 }; /* they only add hurts to a cause that is found anyway */
 
 	for (size_t i = 0; i < cl->n_topics; i++) {
-		topic_harms_find(&harms, cl, cl->topics[i], &failed);
-		health_causes_add(sum, cl->topics[i]->name, &harms);
+		topic_hurts_find(&hurts, cl, cl->topics[i], &failed);
+		health_causes_add(sum, cl->topics[i]->name, &hurts);
 	}
-	topic_harms_fini(&harms);
+	topic_hurts_fini(&hurts);
 }
 
 static const char *title_of(const struct view *view, struct health_cause *cause)

@@ -18,7 +18,7 @@ enum { THROTTLES_NAMED = 4 };
 /* One topic's share, by its index in cluster.topics; holds while topics_gen stays. */
 struct overview_tally {
 	struct since since[OVERVIEW_KINDS];
-	struct topic_harms harms;
+	struct topic_hurts hurts;
 	uint32_t only_moving;
 	int32_t prefers;             /* as overview_sums.prefers */
 	bool has[OVERVIEW_KINDS];
@@ -60,7 +60,7 @@ static struct overview_tally tally_of(const struct overview_sums *os, const stru
 		if (tp->parts[i].flags & PT_NOT_PREFERRED)
 			ta.prefers = preferred_by_both(ta.prefers, tp->parts[i].ids[0]);
 	if (!os->skips_causes)
-		topic_harms_find(&ta.harms, cl, tp, &os->failed);
+		topic_hurts_find(&ta.hurts, cl, tp, &os->failed);
 	return ta;
 }
 
@@ -80,7 +80,7 @@ static bool adds_to_sums(const struct overview_tally *ta)
 	for (int k = 0; k < OVERVIEW_KINDS; k++)
 		if (ta->has[k])
 			return true;
-	return ta->harms.n > 0 || ta->prefers != BROKER_NONE;
+	return ta->hurts.n > 0 || ta->prefers != BROKER_NONE;
 }
 
 static void sums_add_up(struct overview_sums *os, const struct cluster *cl)
@@ -91,7 +91,7 @@ static void sums_add_up(struct overview_sums *os, const struct cluster *cl)
 	os->prefers = BROKER_NONE;
 	os->causes.n = 0;
 	for (size_t i = 0; i < os->n_tallies; i++) {
-		health_causes_add(&os->causes, cl->topics[i]->name, &os->tallies[i].harms);
+		health_causes_add(&os->causes, cl->topics[i]->name, &os->tallies[i].hurts);
 		os->prefers = preferred_by_both(os->prefers, os->tallies[i].prefers);
 		for (int k = 0; k < OVERVIEW_KINDS; k++)
 			sum_add(&os->of[k], &os->tallies[i], k, i);
@@ -102,7 +102,7 @@ static void sums_add_up(struct overview_sums *os, const struct cluster *cl)
 static void tallies_fini(struct overview_sums *os)
 {
 	for (size_t i = 0; i < os->n_tallies; i++)
-		topic_harms_fini(&os->tallies[i].harms);
+		topic_hurts_fini(&os->tallies[i].hurts);
 	mem_free(&os->tallies);
 	os->n_tallies = 0;
 }
@@ -128,8 +128,8 @@ static bool update_faults(struct overview_sums *os, const struct cluster *cl)
 
 static bool lacks_only_down_followers(const struct overview_tally *ta)
 {
-	for (size_t i = 0; i < ta->harms.n; i++)
-		if (ta->harms.v[i].kind != CAUSE_BROKER_DOWN)
+	for (size_t i = 0; i < ta->hurts.n; i++)
+		if (ta->hurts.v[i].kind != CAUSE_BROKER_DOWN)
 			return false;
 	return !ta->has[OVERVIEW_OFFLINE];
 }
@@ -150,7 +150,7 @@ static bool look_at_causes(struct overview_sums *os, const struct cluster *cl, u
 
 		if (!is_all && lacks_only_down_followers(ta))
 			continue;
-		topic_harms_find(&ta->harms, cl, cl->topics[i], &os->failed);
+		topic_hurts_find(&ta->hurts, cl, cl->topics[i], &os->failed);
 		any = true;
 	}
 	return any;
@@ -179,7 +179,7 @@ static void update_topics(struct overview_sums *os, const struct cluster *cl, co
 		if (!is_there)
 			continue;
 		any |= adds_to_sums(&os->tallies[at]);
-		topic_harms_fini(&os->tallies[at].harms);
+		topic_hurts_fini(&os->tallies[at].hurts);
 		os->tallies[at] = tally_of(os, cl, cl->topics[at]);
 		any |= adds_to_sums(&os->tallies[at]);
 	}
