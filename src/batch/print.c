@@ -271,15 +271,13 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 	tsv_put_cell(out, text.s);
 }
 
-static void put_tsv_row(struct strbuf *out, const struct print_row *row)
+/* An object can have more members than the heading has `fields`. */
+static void put_tsv_row(struct strbuf *out, const struct print_row *row, const char *const *fields)
 {
-	const char *key, *before = "";
-	json_t *v;
-
-	json_object_foreach(row->object, key, v) {
-		strbuf_put(out, before);
-		put_tsv_value(out, v);
-		before = "\t";
+	for (size_t i = 0; row->object && fields[i]; i++) {
+		if (i > 0)
+			strbuf_putc(out, '\t');
+		put_tsv_value(out, json_object_get(row->object, fields[i]));
 	}
 	for (const struct value *value = row->values; value < row->values + row->n; value++) {
 		if (value > row->values)
@@ -307,7 +305,7 @@ static void put_tsv(struct printer *pr, const struct envelope *env)
 		struct print_row row;
 
 		row_init(&row, env, i);
-		put_tsv_row(out, &row);
+		put_tsv_row(out, &row, env->fields);
 		row_fini(&row);
 		write_if_above(pr, PIECE_BYTES);
 	}

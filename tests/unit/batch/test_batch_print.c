@@ -133,7 +133,7 @@ static void settings_are_pairs_whose_values_keep_their_commas(void **state)
 
 	assert_printed(OUTPUT_TSV, settings,
 		"topic\tpartitions\tisr\tstates\tsettings\tdeleting\tsize_bytes\n"
-		"t\tcleanup.policy=[compact,delete],retention.ms=1,x=,y=\n");
+		"t\t\t\t\tcleanup.policy=[compact,delete],retention.ms=1,x=,y=\t\t\n");
 	assert_printed(OUTPUT_TABLE, settings,
 		"TOPIC  PARTS  ISR  STATES  SETTINGS                                              DELETING  SIZE BYTES\n"
 		"t          -    -       -  cleanup.policy=[compact,delete],retention.ms=1,x=,y=         -           -\n");
