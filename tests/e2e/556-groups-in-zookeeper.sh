@@ -58,6 +58,13 @@ keys Escape /archived Enter D
 ok "the console's confirmation names it" wait_text 'secor (in ZooKeeper)'
 terminals_stop
 
+deletion=(delete "${zookeeper[@]}" --topic archived --operate --execute --expect-count 1 --expect-cluster script)
+printf 'create-e\t/kafka/consumers/secor/%s\tsecor-1\n' ids/secor-1 owners/archived/0 >"$scratch/member"
+make_nodes /consumers/secor/ids '' /consumers/secor/owners/archived ''
+must sandbox zk-hold member "$scratch/member" >/dev/null
+is 'while that group runs, the deletion is refused' "$(answer_of '.items[].error' "${deletion[@]}")" '3 "running-group"'
+must sandbox zk-release member
+
 must sandbox zk setAcl /kafka/consumers/secor/offsets world:anyone:cdwa
 is 'with an unreadable node, no topic is without a group' "$(without_groups)" '5 ""'
 ok '... and the warning names the node' warns '/consumers/secor/offsets in ZooKeeper is unknown \(no permission'

@@ -33,7 +33,7 @@ static void need_use(
 	struct need need = { .facts = NEED_OFFSETS };
 
 	if (are_groups_old || tr->n_groups + tr->n_offsets <= FEW_OFFSETS)
-		need.facts |= NEED_LAG;
+		need.facts |= NEED_LAG | NEED_ZOOKEEPER_GROUPS;
 	command_need_topics(cm, need, list);
 }
 

@@ -6,6 +6,7 @@
 #include "core/cluster/health.h"
 #include "core/groups/readers.h"
 #include "core/rates/rates.h"
+#include "core/zookeeper/zkconsumers.h"
 
 /* ---- one topic ---- */
 
@@ -119,9 +120,16 @@ static void check_writers(struct check *ck, struct deletion_use *use, const stru
 static void check_readers(struct check *ck, struct deletion_use *use, const struct topic *tp)
 {
 	struct arena *ar = ck->out.text;
+	struct zk_readers others = zk_consumers_of(ck->cl->traffic->zk_consumers, tp->name);
 	const char *first = NULL;
 	size_t n = 0;
 
+	for (size_t i = others.n; i-- > 0;) {
+		if (!others.v[i].is_running)
+			continue;
+		first = others.v[i].group;
+		n++;
+	}
 	if (!use->readers)
 		use->readers = readers_by_topic(ck->cl->traffic, ar);
 	/* The list is sorted backwards. */
