@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a run that has ended leaves behind: partitions that it couldn't move, and throttles. Pure.
- */
+/* What a run leaves behind: partitions that it couldn't move, and throttles. Pure. */
 #ifndef CORE_RUN_AFTERMATH_H
 #define CORE_RUN_AFTERMATH_H
 

@@ -50,12 +50,13 @@ struct run_part {
 	const char *error;   /* NULL: none */
 	uint64_t journal_id; /* of its last request; 0: none */
 	wall_ms sent_at, ended_at;
-	wall_ms dirs_sent_at; /* of the last request for a move between log dirs */
-	int32_t epoch;        /* of the leader at sent_at */
-	bool is_accepted;     /* the controller has accepted the reassignment */
-	bool has_arrived;     /* the replica list has been as planned */
-	bool reuses_old_copy; /* the check has accepted an old copy on a target */
-	bool accepts_loss;    /* the operator has accepted that its topic loses records */
+	wall_ms dirs_sent_at;   /* of the last request for a move between log dirs */
+	int32_t epoch;          /* of the leader at sent_at */
+	bool is_accepted;       /* the controller has accepted the reassignment */
+	bool is_cancel_ordered; /* by a person, so the cancel is no failure */
+	bool has_arrived;       /* the replica list has been as planned */
+	bool reuses_old_copy;   /* the check has accepted an old copy on a target */
+	bool accepts_loss;      /* the operator has accepted that its topic loses records */
 	/* The run may have moved the leader before the end of the copy. */
 	bool has_moved_leader;
 };

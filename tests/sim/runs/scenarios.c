@@ -3,6 +3,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "core/run/aftermath.h"
 #include "tests/sim/runs/world.h"
 
 enum {
@@ -373,6 +374,13 @@ static void names_new_leader(struct world *w)
 		fail(w, "leader: the run doesn't say that broker 2 still leads");
 }
 
+static void is_no_failure(struct world *w)
+{
+	names_new_leader(w);
+	if (run_has_open_failure(w->parts->owner->saved))
+		fail(w, "ends: a person's cancel counts as a failure");
+}
+
 static void ends_dir_move_at_last(struct world *w, const struct action *ac)
 {
 	ac->pt->logs[3].future_dir = 0;
@@ -658,6 +666,8 @@ const struct scenario scenarios[] = {
 	{ "... also another tool's cancel", leader_drain, other_cancels_move, .check = leader_stays,
 		.moments = MOVING },
 	{ "... and says who leads", leader_drain, operator_cancels_all, .check = names_new_leader,
+		.moments = BIT(AT_COPYING) },
+	{ "... which is no failure", leader_drain, operator_cancels_one, .check = is_no_failure,
 		.moments = BIT(AT_COPYING) },
 	{ "with Kafka's bursts, eight brokers drain faster than one can send", drain_of_eight,
 		.check = beats_drained_broker, .moments = ONCE, .mean_use_percent = 50 },

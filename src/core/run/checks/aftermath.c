@@ -12,7 +12,7 @@ bool run_part_has_failed(const struct run *run, const struct run_part *part)
 {
 	if (part->state == PART_FAILED || part->state == PART_REFUSED)
 		return true;
-	if (part->state != PART_CANCELLED)
+	if (part->state != PART_CANCELLED || part->is_cancel_ordered)
 		return false;
 	/* The driver cancels a move that does harm. It then gives a reason, and the run goes on. */
 	bool was_halted = run->mode == RUN_STOPPING || run->mode == RUN_CANCELLING;

@@ -121,6 +121,7 @@ static bool cancel_part(struct driver *dr, struct run_part *part, struct err *er
 	if (part->state == PART_WAITING)
 		drive_set_state(dr, part, PART_COPYING);
 	part->is_cancelling = true;
+	part->is_cancel_ordered = true;
 	part->error = NULL;
 	return true;
 }

@@ -33,6 +33,7 @@ static const struct run_field part_fields[] = {
 	{ "state", FIELD_ENUM, MUST(run_part, state), .max = PART_CANCELLED,
 		.words = part_state_names },
 	{ "cancelling", FIELD_BOOL, MAY(run_part, is_cancelling) },
+	{ "cancel_ordered", FIELD_BOOL, MAY(run_part, is_cancel_ordered) },
 	{ "accepted", FIELD_BOOL, MAY(run_part, is_accepted) },
 	{ "arrived", FIELD_BOOL, MAY(run_part, has_arrived) },
 	{ "moved_leader", FIELD_BOOL, MAY(run_part, has_moved_leader) },
