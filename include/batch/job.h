@@ -97,6 +97,7 @@ struct batch_command {
 	bool is_local;                     /* nobody is asked: what it tells is on this machine */
 	bool is_plugin;                    /* it also runs without an answer, and exits like a monitoring plugin */
 	bool outlasts_failures;            /* `act` also runs while no source answers; the envelope describes the sources after it */
+	bool takes_exact_names;            /* in --topic, an existing topic's name selects only that topic */
 	bool only_looks;                   /* it can answer without topic configs, so it risks no broker for them (io/files/unanswered) */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
 	const struct batch_change_form *change; /* for changes/change.h; NULL: it doesn't use that */

@@ -136,22 +136,11 @@ static bool is_topic(const char *name, const void *cl)
 	return cluster_topic_find(cl, name) != NULL;
 }
 
-/* Kafka's tools for these jobs take a name, in which a dot is only a dot. `delete` keeps the patterns of kafka-topics. */
-static bool takes_exact_names(const char *command)
-{
-	static const char *const commands[] = { "add-partitions", "configs", "elect", "rescue", "reset-offsets" };
-
-	for (size_t i = 0; i < array_length(commands); i++)
-		if (str_same(command, commands[i]))
-			return true;
-	return false;
-}
-
 bool batch_job_decide(struct batch_job *job)
 {
 	bool had_match = job->has_match;
 
-	if (job->pattern && takes_exact_names(job->opt->command))
+	if (job->pattern && job->command->takes_exact_names)
 		pattern_pin_names(job->pattern, is_topic, job->cl);
 	batch_match_topics(job);
 	job->has_match = had_match; /* the command says which names count */

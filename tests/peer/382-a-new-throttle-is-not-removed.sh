@@ -22,6 +22,10 @@ brokers_with '{kraft: true, brokers: {"1": {}, "2": {}}, topics: {orders: {parti
 is 'without a throttle, there is nothing to wait for' "$(clear)" '0 []'
 ok '... and nothing to note' test ! -e "$notes"
 
+inject '{request: "configs", fail: 29}'
+is 'unreadable configs are no success' "$(clear)" '5 []'
+no_faults
+
 throttle 1000000
 is 'a throttle of unknown age stays' "$(clear)" '3 ["refused"]'
 ok '... and kafops says when to repeat, and how not to wait' warns 'Repeat this at [0-9].*leftover-minutes = 0'

@@ -55,4 +55,5 @@ const struct batch_command cmd_add_partitions = {
 	.change = &form,
 	.check_usage = check_usage,
 	.act = batch_change,
+	.takes_exact_names = true,
 };

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The batch commands that only run a change: elect, throttles --clear-leftover, unregister. */
+#include "app/exit.h"
 #include "change.h"
 #include "core/throttles/throttle.h"
 
@@ -41,6 +42,7 @@ const struct batch_command cmd_elect = {
 	.change = &election,
 	.check_usage = batch_change_check_usage,
 	.act = batch_change,
+	.takes_exact_names = true,
 };
 
 static bool fill_throttle(const struct batch_change *bc, const struct command_item *it, json_t *out)
@@ -79,7 +81,10 @@ static int clear_leftover(struct batch_job *job)
 			"throttles.");
 	throttles_fini(&all);
 	batch_warn_ignored_runs(job);
-	return batch_change(job);
+	int status = batch_change(job);
+	bool may_have_left_some = job->is_undecided || job->lacks_configs;
+
+	return status == EXIT_DONE && may_have_left_some ? EXIT_SOME_FAILED : status;
 }
 
 const struct batch_command cmd_clear_leftover = {

@@ -68,6 +68,7 @@ const struct batch_command cmd_configs = {
 	.check_usage = check_list_usage,
 	.reads_config = is_first_match,
 	.act = list,
+	.takes_exact_names = true,
 };
 
 /* ---- a change ---- */
@@ -218,4 +219,5 @@ const struct batch_command cmd_alter_configs = {
 	.check_usage = check_usage,
 	.reads_config = is_first_match,
 	.act = batch_change,
+	.takes_exact_names = true,
 };

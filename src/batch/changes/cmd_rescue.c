@@ -430,4 +430,5 @@ const struct batch_command cmd_rescue = {
 	.check_usage = check_usage,
 	.reads_config = reads_config,
 	.act = act,
+	.takes_exact_names = true,
 };

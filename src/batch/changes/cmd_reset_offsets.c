@@ -495,4 +495,5 @@ const struct batch_command cmd_reset_offsets = {
 	.prepare = prepare,
 	.release = release,
 	.act = act,
+	.takes_exact_names = true,
 };

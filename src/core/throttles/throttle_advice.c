@@ -76,7 +76,7 @@ const char *throttle_advice(const struct cluster *cl, const struct throttle_note
 			       "only this one:";
 		return arena_printf(ar,
 			"Looks leftover, but was %s %s ago: a move may still start. To remove it:",
-			behaviour_of(cl)->knows_times ? "set" : "seen",
+			behaviour_of(cl)->knows_times ? "set" : "first seen",
 			UNITS_DUR(throttle_age(cl, notes, to, now)));
 	case THROTTLE_UNUSED:
 		if (to->topic)

@@ -41,8 +41,8 @@ static const char *advice_to_wait(
 	if (!behaviour_of(fa->cl)->knows_times)
 		strbuf_put(&advice,
 			"Brokers don't report a throttle's age, so kafops counts from when it "
-			"first "
-			"saw the throttle unused. ");
+			"first saw the throttle unused. That needs a writable state folder "
+			"that lasts. ");
 	strbuf_printf(&advice,
 		"Repeat this at %s, when the throttles have been unchanged for %u min. To remove "
 		"them now, set leftover-minutes = 0 in the profile.",
