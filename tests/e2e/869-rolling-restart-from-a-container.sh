@@ -56,6 +56,7 @@ roll()
 log_in sasl-watcher
 is 'a login with few rights restarts no broker, and does not wait for its rights' "$(roll)" '5 []'
 ok '... and the answer names them' grep -q 'needs DESCRIBE_CONFIGS' "$scratch/loop.log"
+ok '... and the loss that it could not rule out' grep -q 'keep fewer records' "$scratch/loop.log"
 options=$(sed -n 's/^If you accept .*, use //p' "$scratch/loop.log")
 diag <"$scratch/loop.log"
 is '... and with the printed option, it restarts each broker in its turn' "$(roll "$options")" '0 [1 2 3]'

@@ -93,7 +93,7 @@ for option in --accept-data-loss '--accept=.*' --accept=unchecked:offsets; do
     is "... and $option doesn't skip the check" "$(verdict 1 "$option")" "$unknown"
 done
 is '... but the printed option does' "$(with_printed 1)" "--accept unchecked:settings: $safe"
-ok '... and the answer says so' warns 'You accept unchecked:settings'
+ok '... and the answer says so' warns 'because of --accept unchecked:settings'
 is '... and a follower needs no settings' "$(verdict 3)" "$safe"
 no_faults
 inject '{request: "settings", broker: 3, fail: 31}'

@@ -71,6 +71,7 @@ struct stop_gap {
 	const char *name; /* an UNCHECKED_ value */
 	struct whatif_doubt doubt;
 	bool is_accepted;
+	bool hides_defaults; /* those of a next leader are unknown, whatever `doubt` names */
 };
 
 /* One effect on one partition. A partition can have several. */

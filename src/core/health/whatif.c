@@ -68,6 +68,7 @@ bool survey_gap(struct stop_survey *su, const char *name, struct whatif_doubt do
 	} else if (explains_more(&doubt, &gap->doubt)) {
 		gap->doubt = copy_doubt(wi, doubt);
 	}
+	gap->hides_defaults |= doubt.kind == STOP_NO_SETTINGS;
 	if (!gap->is_accepted)
 		keep_first_doubt(wi, doubt);
 	return gap->is_accepted;

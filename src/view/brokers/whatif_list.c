@@ -239,8 +239,10 @@ static void describe(struct view *view)
 		style = CELL_BUSY;
 	}
 	view_title(view, "%s", text.headline);
-	view_title_highlight(view, style,
-		arena_strndup(view->page.text, text.headline, strcspn(text.headline, " ")));
+	size_t verdict_length = (size_t)(strstr(text.headline, "   ") - text.headline);
+
+	view_title_highlight(
+		view, style, arena_strndup(view->page.text, text.headline, verdict_length));
 	bool is_unknown = opened->wi.verdict == STOP_UNKNOWN;
 
 	if (is_unknown)

@@ -410,6 +410,13 @@ static void put_doubt(struct strbuf *sb, const struct whatif_doubt *doubt, struc
 	strbuf_putc(sb, '.');
 }
 
+static void put_gap(struct strbuf *sb, const struct stop_gap *gap, struct arena *ar)
+{
+	put_doubt(sb, &gap->doubt, ar);
+	if (gap->hides_defaults && gap->doubt.kind != STOP_NO_SETTINGS)
+		strbuf_put(sb, " A next leader may also keep fewer records.");
+}
+
 /* Each gap that the printed options accept is named. */
 static const char *doubts_text(const struct whatif *wi, struct arena *ar)
 {
@@ -420,7 +427,7 @@ static const char *doubts_text(const struct whatif *wi, struct arena *ar)
 	} else {
 		for (size_t i = 0; i < wi->n_gaps; i++)
 			if (!wi->gaps[i].is_accepted)
-				put_doubt(&sb, &wi->gaps[i].doubt, ar);
+				put_gap(&sb, &wi->gaps[i], ar);
 	}
 	return strbuf_to_arena(&sb, ar);
 }
@@ -433,8 +440,8 @@ static const char *skipped_text(const struct whatif *wi, struct arena *ar)
 		if (!wi->gaps[i].is_accepted)
 			continue;
 		begin_sentence(&sb);
-		strbuf_printf(&sb, "You accept %s.", wi->gaps[i].name);
-		put_doubt(&sb, &wi->gaps[i].doubt, ar);
+		strbuf_printf(&sb, "Not checked, because of --accept %s.", wi->gaps[i].name);
+		put_gap(&sb, &wi->gaps[i], ar);
 	}
 	return strbuf_to_arena(&sb, ar);
 }
