@@ -198,14 +198,20 @@ static bool trace_error(const struct plan_finding *finding, void *ctx)
 	return false;
 }
 
-/* NULL while the check finds an error. */
+/* NULL while the check finds an error. The operator accepts less protection, but no other harm. */
 static struct run *new_run(struct process *pr)
 {
-	struct plan_facts fa = { .cl = model_cluster(pr->md), .settings = pr->settings.plan };
+	struct harms accepted = { 0 };
+	struct plan_facts fa = {
+		.cl = model_cluster(pr->md), .settings = pr->settings.plan, .confirmed = &accepted
+	};
 	struct run_settings settings = pr->settings;
 	struct plan *plan = plan_of(pr);
-	struct plan_check *check = plan_check_new(plan, &fa);
 	struct run *run = NULL;
+
+	EACH_PART (pr->w, pt)
+		harms_add(&accepted, HARM_LESS_PROTECTION, pt->topic->name);
+	struct plan_check *check = plan_check_new(plan, &fa);
 
 	settings.plan.parallel += pr->w->defect == IGNORES_PARALLEL;
 	if (pr->w->defect == IGNORES_PACING)
@@ -220,6 +226,7 @@ static struct run *new_run(struct process *pr)
 		plan_check_each(check, trace_error, pr);
 	}
 	plan_check_free(&check);
+	harms_fini(&accepted);
 	plan_free(&plan);
 	return run;
 }

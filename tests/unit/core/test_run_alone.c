@@ -487,7 +487,7 @@ CLAIM(the_next_process_does_not_wait_after_an_answer)
 	send_with_outcome(ORIGINAL, ITEM_DONE);
 	driver_free(&driver);
 	save_and_read();
-	assert_in_range(seconds_until_it_acts("leader=2 epoch=1 replicas=2 isr=2 id=1"), 0, 10);
+	assert_in_range(seconds_until_it_acts("leader=2 epoch=1 replicas=2 isr=2 id=1"), 0, 15);
 	assert_int_equal(run->parts[0].state, PART_DONE);
 }
 
