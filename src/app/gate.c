@@ -404,17 +404,23 @@ void gate_confirm_harms(struct gate *g)
 static bool is_stopped_by_harm(const struct change *cg)
 {
 	const struct findings *fs = &cg->findings;
-	size_t n_held = 0;
 
 	if (harms_is_empty(&fs->refused))
 		return false;
 	if (!cg->cm->ops->is_separable)
 		return true;
-	for (size_t i = 0; i < fs->n; i++)
-		n_held += fs->v[i].skips;
-	for (size_t i = 0; i < cg->cm->n_items; i++)
-		n_held += findings_first_stop(fs, cg->cm->items[i].name) != NULL;
-	return n_held == cg->cm->n_items;
+	for (size_t i = 0; i < cg->cm->n_items; i++) {
+		size_t n;
+		const struct finding *v =
+			findings_about(fs, SEVERITY_WARNING, cg->cm->items[i].name, &n);
+		bool is_held = false;
+
+		for (size_t k = 0; k < n; k++)
+			is_held |= v[k].skips || v[k].stops;
+		if (!is_held)
+			return false;
+	}
+	return true;
 }
 
 static enum gate_verdict refuse_harm(struct gate *g)
@@ -423,8 +429,8 @@ static enum gate_verdict refuse_harm(struct gate *g)
 
 	g->change.lacks_consent = true;
 	return refuse(g,
-		arena_printf(g->change.cm->text, "Not accepted: %.249s: %.*s", fi->topic,
-			REFUSAL_MAX, fi->text));
+		arena_printf(g->change.cm->text, "The harm to %.249s isn't accepted. %.*s",
+			fi->topic, REFUSAL_MAX, fi->text));
 }
 
 /* The intent is on the disk before anything leaves. */

@@ -291,8 +291,7 @@ const char *plan_consent_options(struct batch_job *job, const struct harms *harm
 	if (!harms_put_options(harms, &options))
 		batch_note(job,
 			"There are more than %d names to accept. To print PATTERN, add: --json | "
-			"jq "
-			"-r '[.findings[].accept | values] | unique | join(\",\")'",
+			"jq -r '[.findings[].accept | values] | unique | join(\",\")'",
 			HARM_NAMES_LISTED);
 	return strbuf_to_arena(&options, job->ar);
 }

@@ -90,7 +90,6 @@ libcore_a_SOURCES = \
 	include/core/rates/full_dirs.h \
 	include/core/rates/rates.h \
 	include/core/reassign/forecast.h \
-	include/core/reassign/leader_outage.h \
 	include/core/reassign/measures.h \
 	include/core/reassign/plan.h \
 	include/core/reassign/plan_cell.h \
@@ -108,6 +107,7 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_outage.h \
 	include/core/reassign/plan_trial.h \
 	include/core/reassign/shares.h \
+	include/core/removal/leader_outage.h \
 	include/core/removal/newcomer.h \
 	include/core/removal/removal.h \
 	include/core/removal/succession.h \
@@ -402,7 +402,6 @@ libcore_a_SOURCES = \
 	src/core/reassign/json/plan_json_reader.c \
 	src/core/reassign/json/plan_json_reader.h \
 	src/core/reassign/json/plan_json_write.c \
-	src/core/reassign/leader_outage.c \
 	src/core/reassign/measures.c \
 	src/core/reassign/plan.c \
 	src/core/reassign/plan_cell.c \
@@ -413,6 +412,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/plan_marks.c \
 	src/core/reassign/plan_moves.c \
 	src/core/reassign/shares.c \
+	src/core/removal/leader_outage.c \
 	src/core/removal/newcomer.c \
 	src/core/removal/removal.c \
 	src/core/removal/succession.c \

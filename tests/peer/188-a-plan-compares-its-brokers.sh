@@ -45,7 +45,7 @@ is '--accept-data-loss makes it a warning' "$(moved --accept-data-loss)" '0 "war
 is 'a new follower counts too' "$(checked plan --topic clips --replication-factor 2 --to 2)" "$refused"
 is 'so does a new leader, which no topic config cures' \
     "$(answer_of .losses plan --topic pairs --demote 1)" '3 [{"topic":"pairs","keep_command":null}]'
-is 'an election only warns' "$(elected)" '0 1'
+is 'the preview of an election names the loss' "$(elected)" '0 1'
 is 'another target gets no finding' "$(checked plan --topic clips --to 3)" "$quiet"
 given '{topics: {"*": {configs: {"retention.bytes": "-1"}}}}'
 is 'nor does a topic with its own value' "$(moved) $(elected)" "$quiet 0 0"
@@ -67,7 +67,7 @@ ok '... and the error names the owner of the topic' warns 'Streams application s
 given '{topics: {alone: {partitions: {"0": {replicas: [3]}}}}}'
 echo '{"partitions": [{"topic": "alone", "partition": 0, "replicas": [2]}]}' >alone.json
 is 'if all replicas are down, the target is compared with the other brokers' \
-    "$(checked plan --reassignment-json-file alone.json)" '0 "warning brokers-differ, info defaults-unknown"'
+    "$(checked plan --reassignment-json-file alone.json --accept-data-loss)" '0 "warning brokers-differ, info defaults-unknown"'
 given '{topics: {alone: null}}'
 given '{topics: {"shop-KSTREAM-MAP-01-repartition": null}, brokers: {"3": {up: true}}}'
 
@@ -178,7 +178,7 @@ go_down_to pairs
 keys E
 wait_text 'already deleted'
 keys Enter
-ok 'Enter alone sends no election that costs records' screen_has 'Type how many leaders'
+ok 'Enter alone sends no election that costs records' screen_has 'Records can be lost. Type the number of leaders'
 answer 1
 ok '... but the typed count does' poll has_requests 'change elect pairs' 1
 done_testing

@@ -32,11 +32,13 @@ misplace
 is 'brokers that are alike need no option' "$(printed elect --topic '.*')" '--operate --execute'
 on_broker_2 log.retention.bytes 20000
 is 'the preview of a loss prints its option' "$(printed elect --topic '.*')" '--operate --execute --accept-data-loss'
+is 'its TSV has as many cells as headings' \
+    "$(alone elect --topic '.*' --output tsv 2>/dev/null | awk -F '\t' '{ print NF }' | uniq | wc -l)" 1
 forget_requests
 is 'without it, nothing is sent' \
     "$(answer_of '.items[] | [.action, .error, .harms]' elect --topic orders.v2 --operate --execute) $(requests elect)" \
     '3 ["refused","data-loss",{"loss":"data-loss"}] 0'
-ok '... and the journal has the refusal' grep -q '"phase":"refused".*Not accepted: orders.v2:0' "$XDG_STATE_HOME/kafops/journal"
+ok '... and the journal has the refusal' grep -q '"phase":"refused".*The harm to orders.v2:0 isn.t accepted' "$XDG_STATE_HOME/kafops/journal"
 is 'the other elections go ahead' "$(elect)" '5 "refused elected"'
 misplace
 is 'a consent to an outage accepts no loss' "$(elect --accept '.*')" '5 "refused elected"'
@@ -47,7 +49,7 @@ is 'with consent, the warning comes before the result' "$? $(head -n 1 "$scratch
 
 misplace
 on_broker_2 advertised.listeners IN://b:1
-is 'a missing listener is an outage of its topic' "$(printed elect --topic '.*')" "--operate --execute --accept 'orders\\.v2'"
+is 'a missing listener is an outage' "$(printed elect --topic '.*')" '--operate --execute --accept listener:OUT'
 is '... which a mistyped name does not accept' "$(elect --accept order)" '5 "refused elected"'
 ok '... and kafops says so' warns '--accept order matches no topic of this change'
 misplace
@@ -79,6 +81,8 @@ is 'a shorter retention is refused while a group is behind' "$(change "${shorten
 ok '... and names the group' warns 'can lose unread records: billing'
 is 'the refusal prints the option' \
     "$(printed "${shorten[@]}" --operate --execute --expect-count 1 --expect-cluster script)" '--accept-data-loss'
+is '... and the confirmation, if that is missing too' \
+    "$(printed "${shorten[@]}" --operate --execute --expect-count 1)" '--expect-cluster script --accept-data-loss'
 is '... which works' "$(change "${shorten[@]}" --accept-data-loss)" '0 "set"'
 restore
 given '{groups: {billing: {offsets: {spare: {"0": 100}}}}}'

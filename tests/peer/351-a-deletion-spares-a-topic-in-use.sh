@@ -64,6 +64,12 @@ is 'a topic that becomes busy between two requests is left out' \
 no_faults
 given '{groups: {billing: null}}'
 
+create u1 u2
+inject '{request: "delete", times: 1, then: {faults: {slow: {request: "offsets", hold: true}}}}'
+is 'if the brokers are too slow for that check, the deletion goes on' "$(remove 2 'u[12]')" '0 "requested requested"'
+ok '... with a warning' warns "Can't check the remaining topics"
+no_faults
+
 create hidden
 inject '{request: "groups", fail: 31}'
 inject '{request: "offsets", fail: 29}'

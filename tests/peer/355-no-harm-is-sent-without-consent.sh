@@ -18,9 +18,9 @@ printf '[profile p]\nmany-percent = 100\n' >"$scratch/config"
 brokers_with '{
     kraft: true,
     brokers: {"1": {}, "2": {settings: {"log.retention.bytes": {value: "200"}}},
-        "3": {settings: {"advertised.listeners": {value: "IN://a:1"}}}, "4": {}},
+        "3": {settings: {"min.insync.replicas": {value: "3"}}}, "4": {}},
     settings: {"log.retention.bytes": {value: "-1"}, "log.retention.hours": {value: "168"},
-        "log.cleanup.policy": {value: "delete"}, "advertised.listeners": {value: "IN://a:1,OUT://a:2"}},
+        "log.cleanup.policy": {value: "delete"}, "min.insync.replicas": {value: "1"}},
     topic_defaults: {"cleanup.policy": "delete", "retention.ms": "604800000", "retention.bytes": "-1"},
     topics: {__consumer_offsets: {partitions: {"0": {}}}}
 }'
@@ -59,7 +59,7 @@ needed_options()
 }
 
 consent_in() { grep -o ' --accept.*' <<<"$1" | sed 's/ --operate --execute//' | tr -d "'"; }
-change() { run_shown "kafops ${batch[*]} --topic 'x.1,y' ${profile[*]} --bootstrap-server $address $1"; }
+change() { run_shown "kafops ${batch[*]} --topic 'x.*,y' ${profile[*]} --bootstrap-server $address $1"; }
 
 # Draws a consent, and sets `expected` to the exit status and the topics that it permits.
 draw_consent()
@@ -85,7 +85,7 @@ by_keys()
 {
     console_start --bootstrap-server "$address" "${profile[@]}" --operate --view topics
     wait_text -E 'x_1 .* [0-9.]+ (KiB|B)'
-    keys '*' 'x.1,y' Enter "${keys_of[@]}"
+    keys '*' 'x.*,y' Enter "${keys_of[@]}"
     wait_text -E 'Enter (continue|accept) +.*Tab batch'
     poll has_consent_shown
     is '... the console needs the same consent' "$(shown_consent)" "$(needed_options)"

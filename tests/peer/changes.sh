@@ -10,7 +10,7 @@
 #   guarded   yes, if a profile that protects the topic must refuse the change
 # or only `single`, which says why there is nothing to compare.
 
-# No group reads t1. That matters, because --execute has no appraisal.
+# No group reads t1, so the deletion needs no consent.
 case_delete_topics()
 {
     peer=(cluster kraft groups)
@@ -60,7 +60,7 @@ case_rescue()
 case_alter_configs()
 {
     peer=(cluster kraft movable groups configurable)
-    batch=(configs --topic t0 --add-config retention.ms=1s --expect-count 1 --expect-cluster lax)
+    batch=(configs --topic t0 --add-config retention.ms=1s --accept-data-loss --expect-count 1 --expect-cluster lax)
     console=(topics 't0 .* 2.0 KiB' /t0 Enter t 1s Enter)
     answers=(1 lax)
     guarded=yes

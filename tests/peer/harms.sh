@@ -27,7 +27,7 @@ harms_delete_topics()
     changed() { sed -n 's/^. delete //p' "$scratch/requests" | xargs; }
 }
 
-# Broker 2 keeps less, broker 3 lacks a listener, and broker 4 is like broker 1.
+# Broker 2 keeps less, broker 3 has a higher min ISR, and broker 4 is like broker 1.
 harms_elect_leaders()
 {
     batch=(elect)
@@ -37,9 +37,9 @@ harms_elect_leaders()
         "none:$(partition '{replicas: [4, 1], leader: 1}')"
         "none:$(partition '{replicas: [2, 1], leader: 1}') * {topics: {T: {configs: {\"retention.bytes\": \"-1\"}}}}"
         "loss:$(partition '{replicas: [2, 1], leader: 1}')"
-        "outage:$(partition '{replicas: [3, 1], leader: 1}')"
+        "outage:$(partition '{replicas: [3, 1, 4], isr: [3, 1], leader: 1}')"
     )
-    changed() { changes | sed -E 's/elect |=[0-9]+|;//g'; }
+    changed() { alone describe --topic 'x.*,y' --json | jq -r '.items[] | select(.leader != 1).topic' | xargs; }
 }
 
 harms_alter_configs()

@@ -28,7 +28,7 @@ def reader($topic; $count; $offset): {
         __consumer_offsets: topic(1; 0.01; 1),
         clicks: topic(24; 25; 2),
         orders: topic(12; 20; 1),
-        payments: topic(4; 8; 3),
+        payments: (topic(4; 8; 3) | idle(2)),
         "team12.import": (topic(2; 3; 1) | idle(40)),
         "team12.test": (topic(1; 0.2; 2) | idle(104))
     },

@@ -145,13 +145,13 @@ after 'Enter alone changes nothing in the matrix' 'Nothing to undo' 3 R Enter En
 after '... or in the list' 'Nothing to undo' m Enter Enter Enter Enter u
 keys m c
 ok 'a drain needs no consent to fewer replicas' screen_lacks 'accept one live'
-after ':edit removes the replica under the cursor' '* 2>1' Escape /web.clicks Enter :edit Enter
+after ':edit removes the replica under the cursor' '* ERR' Escape /web.clicks Enter :edit Enter
 after 'a second - does not bring it back' 'has no replica' -
 after 'Enter stops at the box' '> Replicas  [ ] accept one live replica or one rack for 1 ' c Tab Enter Enter
-ok 'the loss is the first warning' grep -q 'lowers the replication' <<<"$(screen | grep -m 1 WARNING)"
+ok 'the harm is the first finding' grep -q 'keeps only 1 replica' <<<"$(screen | grep -m 1 -E 'ERROR|WARNING')"
 go_down_to Confirm && confirm_run
 ok 'the right number does not replace the box' screen_has 'Press Space to accept that'
-keys Space Enter && confirm_run
+keys Space && go_down_to Confirm && confirm_run
 ok 'with the box, the run starts' wait_text 'this is a recording'
 
 # ---- the matrix ----

@@ -82,6 +82,15 @@ static bool go_to_empty_box(struct console *co)
 	return false;
 }
 
+/* True: only consent is missing, and the cursor is now on its box. */
+static bool shows_empty_box(struct console *co)
+{
+	if (plan_has_other_errors(co->planner->form.ed->check) || !go_to_empty_box(co))
+		return false;
+	console_say(co, true, "Press Space to accept that, or Esc to edit the plan.");
+	return true;
+}
+
 /* A box that accepts the error comes before the error itself. */
 static void go_to_error(struct console *co)
 {
@@ -106,9 +115,9 @@ bool planner_show_lack(struct console *co)
 	struct plan_totals totals = plan_check_totals(form->ed->check);
 	enum start_field next = start_form_next(form);
 
-	if (!plan_has_other_errors(form->ed->check) && go_to_empty_box(co)) {
-		console_say(co, true, "Press Space to accept that, or Esc to edit the plan.");
-	} else if (totals.n_errors > 0) {
+	if (shows_empty_box(co))
+		return true;
+	if (totals.n_errors > 0) {
 		go_to_error(co);
 		console_say(co, true, "The plan has errors. Fix them first.");
 	} else if (totals.n_changed == 0) {
@@ -264,6 +273,8 @@ static void confirm(struct console *co)
 	start_form_type(form, TEXT_CONFIRM, "");
 	const char *why = check_again(co);
 
+	if (shows_empty_box(co))
+		return;
 	if (why)
 		console_say(co, true, "%s", UNSENT(.event = why));
 	else if (!console_is_count(typed, co->runs->form.run->n_parts, &err))

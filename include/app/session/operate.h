@@ -67,7 +67,8 @@ struct operate {
 	enum flow_step step;
 	enum gate_verdict verdict; /* on operate_confirm, once the step isn't FLOW_CONFIRMED */
 	const char *unconfirmed;   /* Kafka accepted the change, but doesn't show it; else NULL */
-	bool has_news;             /* a step, an outcome or a part of the appraisal is new */
+	bool has_missed_watch; /* a request was sent although the topics' use wasn't read again */
+	bool has_news;         /* a step, an outcome or a part of the appraisal is new */
 
 	struct change_order order; /* owns its command until the gate takes it */
 	struct change_read read;
@@ -131,8 +132,9 @@ void operate_confirm(struct operate *op);
 void operate_stop_waiting(struct operate *op);
 /* Call with each turn, and once a second. Returns what gate_update says of the open change. */
 enum gate_verdict operate_update(struct operate *op, const struct changes *ch);
-/* For gate_options.has_read. */
-bool operate_has_read(void *ctx, const struct command *next);
+/* The part of operate_init that needs no flow. `has_read` is that of struct gate_options. */
+void operate_open(struct operate *op, const struct options *opt, struct session *ss,
+	bool (*has_read)(void *op, const struct command *next));
 bool operate_is_appraising(const struct operate *op);
 
 /* Afterwards the step is FLOW_CHECKED, or FLOW_IDLE after a failure. */

@@ -36,7 +36,7 @@ struct session_ask {
 	bool watch;              /* of a command: go on looking after the first answer */
 	bool operate;            /* changes are allowed (policy.operate): the write port is made. Never in a replay */
 	bool expects_configs;    /* without ZooKeeper, the command is going to read topic configs */
-	bool only_looks;         /* and it can answer without them (io/files/unanswered) */
+	bool only_looks;         /* the command can answer without topic configs (io/files/unanswered) */
 	bool judges;             /* the command gives a verdict on the cluster */
 	bool judges_only;        /* the brokers' settings serve only the state of partitions */
 	bool fills_configs;      /* and those of all other topics, slowly, as a console does */

@@ -141,7 +141,8 @@ struct command_ops {
 	bool can_deselect;  /* the operator may leave out single items; needs check_items */
 	bool is_cure;       /* it can end harm, so it never waits for newer partitions */
 	bool reads_again;   /* a new round comes right before the request */
-	bool watches_use;   /* the same before each request, but a late round doesn't stop it */
+	bool watches_use; /* the topics' use is read again before each request; a late round doesn't
+			     stop the request */
 	/* The check needs the configs of tiered topics. EFFECT_DELETES implies this. */
 	bool erases_remote_data;
 	const struct command_ops *fallback; /* offered for the same items if the check fails */

@@ -75,10 +75,11 @@ static void will_send(void *ctx, const struct request *rq)
 		session_note_moves(((struct operate *)ctx)->ss, rq);
 }
 
-void operate_init(struct operate *op, const struct options *opt, struct session *ss)
+void operate_open(struct operate *op, const struct options *opt, struct session *ss,
+	bool (*has_read)(void *op, const struct command *next))
 {
 	struct gate_options gate = { op, get_facts, write_record, get_index, session_port(ss),
-		.who = &op->who, .has_read = operate_has_read, .will_send = will_send };
+		.who = &op->who, .has_read = has_read, .will_send = will_send };
 	char path[JOURNAL_PATH_MAX];
 
 	*op = (struct operate){ .ss = ss, .po = &opt->policy, .journal = audit_new_index() };

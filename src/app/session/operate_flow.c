@@ -115,7 +115,8 @@ static unsigned declare(struct operate *op, const struct command *cm, enum comma
 	unsigned facts = 0;
 
 	command_needs(cm, &fa, phase, &needs);
-	if (phase == PHASE_SELECT && is_confirmed_deletion) /* for the journal */
+	/* The journal keeps a deleted topic's overrides. */
+	if (phase == PHASE_SELECT && is_confirmed_deletion)
 		command_need_topics(cm, (struct need){ .facts = NEED_OVERRIDES }, &needs);
 	if (needs_evidence(op, cm))
 		need_add(&needs,
@@ -179,10 +180,12 @@ static void await_round(struct operate *op)
 	bool is_loading = session_cluster(op->ss)->traffic->is_loading;
 
 	if (!has_round(op)) {
-		if (read->is_optional && has_passed(op, read->deadline))
+		if (read->is_optional && has_passed(op, read->deadline)) {
 			read->step = READ_DONE;
-		else if (op->order.timeout > 0 && has_passed(op, read->deadline))
+			op->has_missed_watch = true;
+		} else if (op->order.timeout > 0 && has_passed(op, read->deadline)) {
 			read->step = READ_LATE;
+		}
 	} else if (is_loading && !read->is_optional && read->n_retries < LOADING_RETRIES) {
 		read->n_retries++;
 		request_round(op, LOADING_RETRY_MS);
@@ -215,7 +218,7 @@ static void begin_watch(struct operate *op, const struct command *cm)
 	op->read.deadline = deadline_in(op, DETAILS_MS);
 }
 
-bool operate_has_read(void *ctx, const struct command *next)
+static bool has_read(void *ctx, const struct command *next)
 {
 	struct operate *op = ctx;
 
@@ -224,6 +227,11 @@ bool operate_has_read(void *ctx, const struct command *next)
 	if (op->read.step == READ_DONE || op->read.step == READ_LATE)
 		begin_watch(op, next);
 	return advance_read(op);
+}
+
+void operate_init(struct operate *op, const struct options *opt, struct session *ss)
+{
+	operate_open(op, opt, ss, has_read);
 }
 
 /* ---- from the order to the check ---- */
@@ -318,6 +326,7 @@ bool operate_begin(struct operate *op, struct change_order order)
 	command_free(&op->order.cm);
 	op->order = order;
 	op->unconfirmed = NULL;
+	op->has_missed_watch = false;
 	if (op->step == FLOW_VERIFYING) /* end_verifying begins the order */
 		return true;
 	read_for_selection(op);

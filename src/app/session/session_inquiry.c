@@ -92,7 +92,7 @@ static void need_ends(struct session *ss, unsigned facts, dur_ms after)
 	struct inquiry *in = &ss->live.inquiry;
 
 	if (in->is_brief)
-		in->recent.ms = session_now(ss).ms + after - (dur_ms)APPRAISAL_APART_S * 1000;
+		in->recent.ms = ss->now.ms + after - (dur_ms)APPRAISAL_APART_S * 1000;
 	need_topics(ss, (struct need){ .facts = NEED_OFFSETS | facts, .time = in->recent });
 }
 
@@ -140,7 +140,7 @@ static bool needs_another_round(const struct session *ss)
 		return false;
 	if (!in->is_brief)
 		return has_end_from(cl, &in->topics, 0);
-	if (session_now(ss).ms < in->first_seen.ms + BRIEF_EVERY_MS)
+	if (ss->now.ms < in->first_seen.ms + BRIEF_EVERY_MS)
 		return has_end_from(cl, &in->topics, 1);
 	return may_still_grow(cl, &in->topics, in->recent, in->first_seen);
 }

@@ -252,6 +252,41 @@ static const char *why_miscounted(const struct batch_change *bc, const struct co
 }
 
 /* Two options stand for what is typed in the console. */
+/* Appends the options that confirm the change, apart from those that were given. */
+static void put_confirmation(
+	const struct batch_change *bc, const struct command_words *words, struct strbuf *out)
+{
+	const struct options *opt = bc->job->opt;
+	const struct batch_change_form *form = bc->job->command->change;
+	bool has_count = opt->execute && (opt->expect_count || opt->value[OPT_EXPECT_PARTITIONS]);
+	bool has_cluster = opt->execute && opt->expect_cluster;
+
+	if (needs_count(form, words) && !has_count)
+		strbuf_printf(out, " %s %zu", count_option(form), count_of(bc));
+	if (words->cluster && !has_cluster) {
+		strbuf_put(out, " --expect-cluster ");
+		strbuf_put_shell(out, words->cluster);
+	}
+}
+
+/* In an emergency, the last line must work at once. */
+static void advise_consent(const struct batch_change *bc)
+{
+	const struct findings *fs = &bc->op->change->findings;
+	SCOPED_STRBUF(options);
+
+	if (fs->n_errors > 0 || harms_is_empty(&fs->refused))
+		return;
+	put_confirmation(bc, &fs->words, &options);
+	consent_put_options(bc, &fs->refused, &options);
+	if (bc->is_refused)
+		batch_note(bc->job, "To accept the harm, add:%s", options.s);
+	else
+		batch_note(bc->job,
+			"kafops left out each %s that would do harm. To accept it, add:%s",
+			bc->cm->ops->noun, options.s);
+}
+
 static bool is_expected(struct batch_change *bc, const struct command_words *words)
 {
 	const char *why = why_miscounted(bc, words);
@@ -289,9 +324,16 @@ static void await_answers(struct batch_change *bc)
 {
 	const struct change *cg = bc->op->change;
 	bool has_limit = bc->job->opt->watch_for > 0;
+	bool has_warned = false;
 	wall_ms announced = { 0 };
 
 	while (change_running(cg) && wait_a_turn(bc)) {
+		if (bc->op->has_missed_watch && !has_warned) {
+			has_warned = true;
+			batch_warn(bc->job,
+				"warning: Can't check the remaining topics for new clients, "
+				"because the brokers didn't answer in time.");
+		}
 		if (!change_awaits_quota(cg))
 			continue;
 		if (has_limit && session_mono(bc->op->ss).ms >= bc->deadline.ms) {
@@ -338,7 +380,7 @@ static void execute(struct batch_change *bc)
 	char text[GATE_TEXT_MAX];
 	mono_ms deadline;
 
-	if (bc->job->opt->output != OUTPUT_JSON) /* whose answer has them */
+	if (bc->job->opt->output != OUTPUT_JSON) /* a JSON answer contains the warnings */
 		batch_say_warnings(bc->job);
 	if (verdict == GATE_OK && is_expected(bc, &cg->findings.words)) {
 		operate_confirm(bc->op);
@@ -366,7 +408,7 @@ static void execute(struct batch_change *bc)
 	if (gate_take_message(bc->op->gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
 		batch_warn(bc->job, "%s", text);
 	advise_on_quota(bc);
-	consent_advise(bc);
+	advise_consent(bc);
 }
 
 static void report_and_execute(struct batch_change *bc)
@@ -407,19 +449,13 @@ bool batch_change_would_send(const struct batch_change *bc)
 
 void batch_change_note_dry_run(const struct batch_change *bc, const struct findings *fs)
 {
-	const struct command_words *words = &fs->words;
 	const struct batch_change_form *form = bc->job->command->change;
 	SCOPED_STRBUF(advice);
 
 	strbuf_printf(&advice, "To %s, add: --operate --execute", bc->deed);
 	if (form->more_options)
 		strbuf_put(&advice, form->more_options);
-	if (needs_count(form, words))
-		strbuf_printf(&advice, " %s %zu", count_option(form), count_of(bc));
-	if (words->cluster) {
-		strbuf_put(&advice, " --expect-cluster ");
-		strbuf_put_shell(&advice, words->cluster);
-	}
+	put_confirmation(bc, &fs->words, &advice);
 	if (bc->last_options)
 		strbuf_put(&advice, bc->last_options);
 	consent_put_options(bc, &fs->refused, &advice);

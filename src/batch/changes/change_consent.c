@@ -19,22 +19,6 @@ void consent_put_options(
 		str_counted(bc->cm->text, harms_count(refused, HARM_OUTAGE), "topic"));
 }
 
-void consent_advise(const struct batch_change *bc)
-{
-	const struct findings *fs = &bc->op->change->findings;
-	SCOPED_STRBUF(options);
-
-	if (fs->n_errors > 0 || harms_is_empty(&fs->refused))
-		return;
-	consent_put_options(bc, &fs->refused, &options);
-	if (bc->is_refused)
-		batch_note(bc->job, "To accept the harm, add:%s", options.s);
-	else
-		batch_note(bc->job,
-			"kafops left out each %s that would do harm. To accept it, add:%s",
-			bc->cm->ops->noun, options.s);
-}
-
 void consent_warn_unused(const struct batch_change *bc)
 {
 	const struct command *cm = bc->cm;

@@ -9,8 +9,6 @@
  * them. */
 void consent_put_options(
 	const struct batch_change *bc, const struct harms *refused, struct strbuf *out);
-/* After --execute: says how to send what a harm has stopped. */
-void consent_advise(const struct batch_change *bc);
 /* Warns of a part of --accept that matches no topic of the change. */
 void consent_warn_unused(const struct batch_change *bc);
 /* Sets the field "harms" of an item that has any. */

@@ -302,7 +302,8 @@ static void note_consent(struct batch_job *job)
 		const char *options = plan_consent_options(job, &harms);
 
 		if (job->is_refused)
-			batch_note(job, "To accept the errors, give plan and reassign:%s", options);
+			batch_note(
+				job, "To accept the harm, add to plan and to reassign:%s", options);
 		else
 			batch_note(job, "To run this plan, give reassign:%s", options);
 	}

@@ -98,24 +98,17 @@ static const char *saved_throttles(struct reassign *re)
 	return text;
 }
 
-/* --accept can be given only once, so a new pattern has all names, also those of the old one. */
 static void note_consent(struct reassign *re, int64_t count)
 {
 	const struct plan_check *ck = re->job->plan->ck;
-	bool lacks_names =
-		plan_lacks_consent(ck, HARM_OUTAGE) || plan_lacks_consent(ck, HARM_LESS_PROTECTION);
 	struct harms harms = { 0 };
 
-	if (plan_lacks_consent(ck, HARM_LOSS))
-		plan_add_harms(ck, HARM_LOSS, &harms);
-	if (lacks_names) {
-		plan_add_harms(ck, HARM_OUTAGE, &harms);
-		plan_add_harms(ck, HARM_LESS_PROTECTION, &harms);
-	}
+	for (enum harm harm = 0; harm < HARMS; harm++)
+		if (plan_lacks_consent(ck, harm))
+			plan_add_harms(ck, harm, &harms);
 	const char *consent = plan_consent_options(re->job, &harms);
 
-	batch_note(re->job, "To accept that and run this plan,%s%s%s%s",
-		lacks_names && re->opt->plan.accept ? " remove your --accept," : "",
+	batch_note(re->job, "To accept that and run this plan,%s%s%s",
 		reassign_missing_options(re, count), saved_throttles(re), consent);
 	harms_fini(&harms);
 }

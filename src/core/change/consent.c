@@ -36,9 +36,18 @@ static void require_typed_answer(struct check *ck)
 	for (size_t i = 0; i < ck->out.n; i++)
 		n -= ck->out.v[i].skips;
 	words->answer_name = arena_printf(ck->out.text, "the number of %ss", noun);
-	words->question =
-		arena_printf(ck->out.text, "To accept that, type %s: ", words->answer_name);
+	words->question = arena_printf(ck->out.text, "Type %s: ", words->answer_name);
 	words->answer = arena_printf(ck->out.text, "%zu", n);
+}
+
+/* The answer is often the same as for a harmless change, so the question must stop a habit. */
+static void name_harm_in_question(struct findings *fs)
+{
+	const char *harm = "Clients will stop.";
+
+	if (harms_count(&fs->harms, HARM_LOSS) > 0)
+		harm = "Records can be lost.";
+	fs->words.question = arena_printf(fs->text, "%s %s", harm, fs->words.question);
 }
 
 void check_consent(struct check *ck)
@@ -46,8 +55,11 @@ void check_consent(struct check *ck)
 	bool is_in_console = ck->cm->key != NULL;
 
 	judge(&ck->out, ck->cm);
-	if (is_in_console && !ck->out.words.answer && !harms_is_empty(&ck->out.harms))
+	if (!is_in_console || harms_is_empty(&ck->out.harms))
+		return;
+	if (!ck->out.words.answer)
 		require_typed_answer(ck);
+	name_harm_in_question(&ck->out);
 }
 
 void command_confirm_harms(struct command *cm, struct findings *shown)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/change/election_defaults.h"
 
-#include "base/minmax.h"
+#include "core/removal/leader_outage.h"
 #include "core/removal/newcomer.h"
 
 /* The partitions that share a finding. */
@@ -51,66 +51,38 @@ static void check_loss(struct check *ck, const struct newcomer *nc)
 		"Consumers can lose records when broker %d leads. %s %s", nc->broker, cause, cure);
 }
 
-/* As in safe-to-stop, the listener's name accepts the outage of all topics. */
-static void check_listeners(struct check *ck, const struct newcomer *nc)
+static const struct leader_outage *outages_of(const struct newcomer *nc, struct arena *ar)
 {
-	struct arena *ar = ck->out.text;
-	const char *listener;
-
-	for (int at = 0; (listener = newcomer_next_missing_listener(nc, &at));) {
-		const char *name = arena_printf(ar, LISTENER_PREFIX "%s", listener);
-		struct finding *fi = check_harm(ck, HARM_OUTAGE, "no-listener",
-			arena_printf(ar,
-				"Broker %d lacks the listener %s, so the clients of that listener "
-				"can't reach it as their leader.",
-				nc->broker, listener));
-
-		if (!harm_stops(HARM_OUTAGE, name, &ck->cm->consent))
-			fi->harmed = name;
-	}
+	return leader_outages_of(nc, nc->pt->ids, nc->pt->n_replicas, ar);
 }
 
-static bool is_writable_on(const struct newcomer *nc, int32_t leader)
+static const char *outage_kind(const struct leader_outage *outage)
 {
-	int64_t min_isr = default_in_force(nc->defaults, nc->tp, leader, DEFAULT_MIN_ISR);
-
-	if (kafka_caps_min_isr(nc->cl, leader) == KNOW_PRESENT)
-		min_isr = MIN(min_isr, nc->pt->n_replicas);
-	return nc->pt->n_isr >= min_isr;
-}
-
-static bool falls_under_min_isr(const struct newcomer *nc)
-{
-	bool is_known =
-		fact_is_known(&nc->tp->config_fact) && newcomer_unknown_broker(nc) == BROKER_NONE;
-
-	return is_known && is_writable_on(nc, nc->source) && !is_writable_on(nc, nc->broker);
+	if (outage->setting == DEFAULT_LISTENERS)
+		return "no-listener";
+	return outage->setting == DEFAULTS ? "preferred-refused" : "outage";
 }
 
 void election_check_harms(struct check *ck, const struct broker_defaults *defaults)
 {
-	struct arena *ar = ck->out.text;
 	struct newcomer nc;
 
 	if (!find_newcomer(ck->cl, defaults, ck->item, &nc))
 		return;
 	check_loss(ck, &nc);
-	check_listeners(ck, &nc);
-	if (falls_under_min_isr(&nc))
-		check_harm(ck, HARM_OUTAGE, "outage",
-			arena_printf(ar,
-				"The new leader has too few replicas in sync, which stops %s. %s",
-				kafka_stopped_clients(ck->cl, nc.broker),
-				newcomer_difference_text(&nc, DEFAULT_MIN_ISR, ar)));
+	for (const struct leader_outage *it = outages_of(&nc, ck->out.text); it; it = it->next) {
+		struct finding *fi = check_harm(ck, HARM_OUTAGE, outage_kind(it), it->text);
+
+		fi->harmed = leader_outage_name(it, fi->harmed, &ck->cm->consent);
+	}
 }
 
 /* ---- other differences ---- */
 
 /* The settings that differ, without those that a harm names. */
-static uint32_t other_differences(const struct newcomer *nc)
+static uint32_t other_differences(const struct newcomer *nc, struct arena *ar)
 {
 	uint32_t differences = newcomer_differences(nc);
-	int at = 0;
 
 	if (differences == 0)
 		return 0;
@@ -118,10 +90,8 @@ static uint32_t other_differences(const struct newcomer *nc)
 
 	if (cause != DEFAULTS)
 		differences &= ~(1u << cause);
-	if (newcomer_next_missing_listener(nc, &at))
-		differences &= ~(1u << DEFAULT_LISTENERS);
-	if (falls_under_min_isr(nc))
-		differences &= ~(1u << DEFAULT_MIN_ISR);
+	for (const struct leader_outage *it = outages_of(nc, ar); it; it = it->next)
+		differences &= ~(1u << it->setting);
 	return differences;
 }
 
@@ -134,7 +104,7 @@ void election_check_differences(struct check *ck, const struct broker_defaults *
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
 		if (!find_newcomer(ck->cl, defaults, &ck->cm->items[i], &nc))
 			continue;
-		uint32_t differences = other_differences(&nc);
+		uint32_t differences = other_differences(&nc, ck->out.text);
 
 		for (enum default_id id = 0; id < DEFAULTS; id++)
 			if (differences & 1u << id)

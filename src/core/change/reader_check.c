@@ -156,7 +156,7 @@ void check_reader_losses(struct check *ck)
 		strbuf_put(&text, " Let running groups catch up first.");
 	if (has_unread)
 		check_harm(ck, HARM_LOSS, "unread-records", text.s)->may_pass = may_keep_up;
-	else /* that producers go on is a guess */
+	else /* only future records would be lost, so this is a guess */
 		check_warn(ck, "unread-records", "%s", text.s)->is_volatile = true;
 }
 

@@ -214,6 +214,8 @@ const char *newcomer_loss_text(
 	else
 		strbuf_printf(&text, "Retention on broker %d can delete %s.", nc->broker, amount);
 	strbuf_put(&text, " Consumers lose them when that broker leads.");
+	if (loss->cause == LOSS_BY_COMPACTION && loss->setting == DEFAULT_CLEANUP_POLICY)
+		strbuf_put(&text, " It then also refuses new records without a key.");
 	if (owner)
 		strbuf_printf(&text, " %s probably stores its state here.", owner);
 	if (loss->setting != DEFAULTS)

@@ -154,7 +154,7 @@ static void put_consents(struct view *view)
 			.id = BOX_PROTECTION,
 			.label = "Replicas",
 			.value = "accept one live replica or one rack for",
-			.help = "No goal requested this. One failure can then lose the data." },
+			.help = "One failure can then lose the data, or stop its clients." },
 		NULL);
 	put_harm(view,
 		(struct form_field){ .key = "loss",
@@ -258,6 +258,14 @@ static void put_tool_button(struct view *view, const char *text)
 			.help = "This sends nothing to the cluster." });
 }
 
+static const char *error_hint(const struct view *view)
+{
+	if (plan_has_other_errors(view->world->form->ed->check) ||
+		plan_has_error(view->world->run_form->findings))
+		return "Resolve the errors above first.";
+	return "First accept the harm in its box above.";
+}
+
 /* The field stays if an error appears, so that the digits of an answer open no view. */
 static void put_confirmation(struct view *view, bool has_errors)
 {
@@ -279,7 +287,7 @@ static void put_confirmation(struct view *view, bool has_errors)
 		(struct form_field){ .id = TEXT_CONFIRM,
 			.label = "Confirm",
 			.note = "Type how many partitions to move.",
-			.error = has_errors ? "Resolve the errors above first." : NULL,
+			.error = has_errors ? error_hint(view) : NULL,
 			.verb = "start the run",
 			.must_be_typed = true,
 			.columns = COUNT_COLUMNS,

@@ -394,7 +394,7 @@ static void an_election_warns_of_what_it_does_to_data_and_producers(void **state
 		"dir /d2\nholds orders 1 size=1 future\ndisks 1\n");
 	fixture_znode(be->fx, "/config/topics/orders", CONFIG("min.insync.replicas", "3"));
 	begin(be, &command_elect_leaders, "orders");
-	assert_non_null(strstr(warning(be, "preferred-refused", "orders:0"), "stop producers"));
+	assert_non_null(strstr(warning(be, "preferred-refused", "orders:0"), "stops producers"));
 	assert_non_null(strstr(warning(be, "dir-move", "orders:1"), "retention"));
 	assert_non_null(strstr(warning(be, "under-min-isr", "orders:1"), "doesn't change"));
 	assert_int_equal(be->cg->findings.n_errors, 0);

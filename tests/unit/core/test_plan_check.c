@@ -234,9 +234,11 @@ CLAIM(a_partition_with_a_future_replica_is_refused_unless_the_entry_does_nothing
 
 CLAIM(min_isr_counts_where_the_replicas_change)
 {
-	const char *too_few = "E:below-min-isr W:fewer-replicas W:less-protection W:mixed-replication";
+	const char *too_few =
+		"E:below-min-isr W:fewer-replicas W:less-protection W:mixed-replication";
 
-	assert_list("1", "E:less-protection W:fewer-replicas W:mixed-replication", "only 1 replica.");
+	assert_list(
+		"1", "E:less-protection W:fewer-replicas W:mixed-replication", "only 1 replica.");
 	facts.settings.accept = "t";
 	configure("topics/t", "min.insync.replicas", "2");
 	assert_list("1", too_few, "fewer copies");
@@ -281,7 +283,8 @@ CLAIM(a_move_that_repairs_a_stopped_partition_is_no_outage)
 
 CLAIM(only_a_new_leader_gets_the_note_about_its_risk)
 {
-	assert_list("2,1", "I:order-only", "in 1 partition. Producers without acks=all can then lose");
+	assert_list(
+		"2,1", "I:order-only", "in 1 partition. Producers without acks=all can then lose");
 	set("t", 0, "1,4");
 	assert_null(strstr(joined(plan_finding_lines(check, 9, 999, ar)), "acks=all"));
 }
@@ -340,7 +343,8 @@ CLAIM(sharing_a_rack_is_a_warning_if_it_can_be_avoided)
 		fixture_plan_broker(fp, id)->rack = id % 2 ? "a" : "b";
 	fixture_plan_topic(fp, "t", "1,2", 1);
 	apply();
-	assert_list("1,3", "E:less-protection", "All 2 replicas would be in rack a. Today they span 2");
+	assert_list(
+		"1,3", "E:less-protection", "Both replicas would be in rack a. Today they span 2");
 	assert_list("1,2,3", "", "");
 	fixture_plan_broker(fp, 4)->rack = "c";
 	apply();

@@ -189,13 +189,6 @@ static void check_dir_moves(struct check *ck, const struct topic *tp, const stru
 
 static void check_effects(struct check *ck, const struct topic *tp, const struct partition *pt)
 {
-	if (cluster_replica_is_refused(ck->cl, pt->ids[0], tp->name, pt->id))
-		check_harm(ck, HARM_OUTAGE, "preferred-refused",
-			arena_printf(ck->out.text,
-				"Broker %d doesn't use its replica (offset lag -1). Electing it "
-				"can "
-				"stop producers.",
-				pt->ids[0]));
 	election_check_harms(ck, ck->own);
 	if ((pt->flags & PT_UNDER_MIN) && !(pt->flags & PT_OFFLINE))
 		check_warn(ck, "under-min-isr",

@@ -3,8 +3,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/tool_command.h"
-#include "core/reassign/leader_outage.h"
 #include "core/reassign/plan_loss.h"
+#include "core/removal/leader_outage.h"
 #include "core/removal/newcomer.h"
 #include "plan_check_impl.h"
 
@@ -56,7 +56,7 @@ static const struct leader_outage *outages_of(
 {
 	if (nc->broker != final_leader(df))
 		return NULL;
-	return leader_outages_of(nc, df->entry, df->ck->scratch);
+	return leader_outages_of(nc, df->entry->replicas, df->entry->n_replicas, df->ck->scratch);
 }
 
 /* The settings that get a warning: those that no error of this entry explains. */

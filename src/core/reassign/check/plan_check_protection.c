@@ -240,8 +240,7 @@ static void report_one_replica(
 	if (report_less(rp, df, NULL, KIND_NO_SPARE_REPLICA))
 		report_text(rp, BROKER_NONE, "no spare replica",
 			"The partition keeps only 1 %sreplica. Today it has %zu. If that disk "
-			"fails, "
-			"the data is lost.",
+			"fails, the data is lost.",
 			has_dead ? "live " : "", now.n_live);
 }
 
@@ -253,8 +252,9 @@ static void report_one_rack(struct report *rp, const struct entry_diff *df, stru
 
 	if (report_less(rp, df, rack, KIND_RACK_SPREAD))
 		report_text(rp, then.broker, BRIEF("%zu replicas in %s", then.n_live, rack),
-			"All %zu %sreplicas would be in rack %s. Today they span %zu racks.",
-			then.n_live, has_dead ? "live " : "", rack, now.n_racks);
+			"%s %sreplicas would be in rack %s. Today they span %zu racks.",
+			then.n_live == 2 ? "Both" : BRIEF("All %zu", then.n_live),
+			has_dead ? "live " : "", rack, now.n_racks);
 }
 
 void check_entry_protection(struct report *rp, const struct entry_diff *df)

@@ -205,8 +205,7 @@ static void note_moved_leaders(struct plan *out, const struct run_facts *fa)
 	if (n > 0)
 		plan_report(out, NULL, SEVERITY_INFO, "leaders-stay",
 			"The run has moved the leader of %s, and the cancel leaves it there. To "
-			"elect "
-			"the preferred leaders afterwards, use kafops elect.",
+			"elect the preferred leaders afterwards, use kafops elect.",
 			str_counted(out->ar, n, "partition"));
 }
 

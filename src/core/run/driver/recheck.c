@@ -3,7 +3,7 @@
  * Compares the brokers again before a partition starts, during its copy, and before it ends. Since
  * the check of the plan, a broker may have got other settings, or days may have passed.
  */
-#include "core/reassign/leader_outage.h"
+#include "core/removal/leader_outage.h"
 #include "core/removal/newcomer.h"
 #include "drive.h"
 
@@ -125,7 +125,9 @@ static void find_outage(
 	struct driver *dr, struct task *task, const struct newcomer *nc, struct outlook *out)
 {
 	struct consent consent = drive_consent(dr, task);
-	const struct leader_outage *it = leader_outages_of(nc, &task->part->target, dr->scratch);
+	const struct plan_entry *target = &task->part->target;
+	const struct leader_outage *it =
+		leader_outages_of(nc, target->replicas, target->n_replicas, dr->scratch);
 
 	for (; it && dr->run->refuses_leaders; it = it->next) {
 		if (!harm_stops(HARM_OUTAGE, leader_outage_name(it, task->tp->name, &consent),

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Why clients would stop under a partition's next leader. For plans and for runs. Pure. */
+/* Why clients would stop under a partition's next leader. For elections, plans and runs. Pure. */
 #ifndef CORE_REASSIGN_LEADER_OUTAGE_H
 #define CORE_REASSIGN_LEADER_OUTAGE_H
 
 #include "core/configs/defaults.h"
 #include "core/harm/harm.h"
-#include "core/reassign/plan.h"
+
+struct newcomer;
 
 struct leader_outage {
 	const char *name;        /* of the harm: the topic, or "listener:NAME" */
@@ -14,9 +15,9 @@ struct leader_outage {
 	struct leader_outage *next;
 };
 
-/* `nc` leads once the partition has the replicas of `target`. NULL: no client would stop. */
+/* `nc` leads once the partition has these replicas. NULL: no client would stop. */
 struct leader_outage *leader_outages_of(
-	const struct newcomer *nc, const struct plan_entry *target, struct arena *ar);
+	const struct newcomer *nc, const int32_t *replicas, size_t n, struct arena *ar);
 /* The name under which the consent accepts it, if any: a topic's name also covers its listeners. */
 const char *leader_outage_name(
 	const struct leader_outage *outage, const char *topic, const struct consent *consent);
