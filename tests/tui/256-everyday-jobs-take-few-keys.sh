@@ -151,7 +151,7 @@ after 'Enter stops at the box' '> Replicas  [ ] accept one live replica or one r
 ok 'the harm is the first finding' grep -q 'keeps only 1 replica' <<<"$(screen | grep -m 1 -E 'ERROR|WARNING')"
 go_down_to Confirm && confirm_run
 ok 'the right number does not replace the box' screen_has 'Press Space to accept that'
-keys Space && go_down_to Confirm && confirm_run
+keys Space Enter Tab Enter && confirm_run
 ok 'with the box, the run starts' wait_text 'this is a recording'
 
 # ---- the matrix ----
@@ -160,7 +160,7 @@ console
 keys 7 Right Down Space Enter ':sort topic' Enter g
 after 'the cursor starts on the new replica, with the reason for it' 'chosen: ' /web.clicks Enter
 ok '... and for the move' screen_has 'Broker 1 is being emptied.'
-after '- removes a replica, and the row is marked' '* 2>1' -
+after '- removes a replica, and the row is marked' '* ERR' -
 after 'the last replica stays' 'keeps the last replica' Right Right Left -
 after '+ adds a replica with its log dir' '[+R d' Left +
 after 'L makes it the leader' '[+L d' L
