@@ -80,7 +80,8 @@ a_revert_without_a_driver()
     must batch configs --topic managed --add-config min.insync.replicas=1 --operate --execute --expect-count 1
     must run_plan managed --throttle 1000 --no-wait
     id=$(sed -n 's/^kafops: Run \(.*\) is saved.*/\1/p' managed.log)
-    must batch configs --topic managed --add-config min.insync.replicas=2 --operate --execute --expect-count 1
+    must batch configs --topic managed --add-config min.insync.replicas=2 --operate --execute --expect-count 1 \
+        --accept managed
     ok 'without a driver, the revert stops a producer' poll eval '! try_record early'
     ok '... and the preview of the resume announces the cancel' says 'resumed run cancels it' reassign --resume "$id"
     ok '... and the resumed run exits with 5' exits_with 5 reassign --resume "$id" --operate --execute
