@@ -21,7 +21,7 @@ export ASAN_OPTIONS=${ASAN_OPTIONS:+$ASAN_OPTIONS:}detect_leaks=0:quarantine_siz
 scratch=$(mktemp -d "${TMPDIR:-/tmp}/kafops-test.XXXXX") || exit 1
 # A developer's own profiles, journal and KAFOPS_ZOOKEEPER must not reach kafops.
 for variable in "${!KAFOPS_@}"; do [ "$variable" = KAFOPS_CACHE ] || unset "$variable"; done
-export XDG_CONFIG_HOME=$scratch/batch/config XDG_STATE_HOME=$scratch/batch/state
+export XDG_CONFIG_HOME=$scratch/xdg/config XDG_STATE_HOME=$scratch/xdg/state
 
 # lasting_state FOLDER: lets this XDG_STATE_HOME count as lasting, so that `status` reads topic configs.
 lasting_state() { (umask 077 && mkdir -p "$1/kafops") && touch -d '1 day ago' "$1/kafops/first-use"; }

@@ -33,7 +33,7 @@ is '... and leaves the other run open' \
     "$(answer_of '[.items[] | select(.ended_at == null).name]' reassign --runs)" '0 ["plan"]'
 
 id=$(alone reassign --runs --json | jq -r '.items[] | select(.name == "drain-2").run')
-folder=$scratch/batch/state/kafops/runs/scripted
+folder=$XDG_STATE_HOME/kafops/runs/scripted
 (umask 077 && sed "s/$id/drain-2-20260102-030405/" "$folder/$id.json" >"$folder/drain-2-20260102-030405.json")
 is 'the name of two runs is refused' "$(answer_of .items reassign --undo drain-2)" '1 []'
 ok '... with both ids' warns "$id.*drain-2-20260102-030405"
