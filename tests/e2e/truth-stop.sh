@@ -146,7 +146,7 @@ scenario_restart()
     in_mode "${modes[0]}" safe-to-stop 2 >"$scratch/advice.log"
     ok 'a single replica needs the option that kafops prints' grep -q 'outage, use --accept solo$' "$scratch/advice.log"
     accept=$(sed -n 's/^For a rolling restart of all brokers, use //p' "$scratch/advice.log")
-    is '... and the restart also needs the topics of the other brokers' "$accept" "--accept 'pair|solo'"
+    is '... and the restart also needs the topics of the other brokers' "$accept" "--accept 'solo|pair'"
     restart_in "${modes[0]}" "$accept"
     must sandbox kafka topics --delete --topic 'pair|solo'
 }
