@@ -80,7 +80,7 @@ start_plan()
     poll prints 9 n_moving
 }
 
-printed_pattern() { sed -n 's/.* use --accept //p' "$scratch/batch.log" | xargs; }
+printed_pattern() { sed -n 's/.*To accept the harm, .* --accept //p' "$scratch/batch.log" | xargs; }
 
 # move_and_cancel WHEN GOAL...
 move_and_cancel()
