@@ -48,7 +48,7 @@ told()
     is "$version: before there are consumer groups none is looked for" "$(kinds without other.quiet)" 'no-consumer-groups no-writes'
     is "$version: a topic under load is told as written to" "$(kinds all team.busy)" last-writes
     is "$version: ... a quiet one beside it is not" "$(kinds all team.quiet)" ''
-    is "$version: ... a group with offsets on one of them is named" "$(warnings all)" 'warning: Consumer groups with offsets on these topics: billing.'
+    is "$version: ... a group with offsets on one of them is named" "$(warnings all | grep -v 'receives writes')" 'warning: Consumer groups with offsets on these topics: billing.'
     is "$version: a quiet topic without groups is told as such" "$(kinds quiet other.quiet)" 'no-consumer-groups no-writes'
 }
 
@@ -89,7 +89,7 @@ ok '... beside what has to be typed' screen_has 'Type how many topics to delete'
 typed 2
 ok '... then which topic was written to' wait_text -E '! team\.busy: Still receives writes'
 is '... once' "$(screen | grep -c 'receive[sd] writes')" 1
-ok '... and what was typed before that has to be typed anew' wait_text -E 'to delete: +new warning: type it again'
+ok '... and the question names the harm, and has to be answered again' wait_text -E '^Clients will stop. Type how many topics to delete: *$'
 keys Escape
 wait_text '2 topics selected'
 typed D
