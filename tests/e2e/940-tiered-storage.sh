@@ -31,7 +31,7 @@ start_cluster()
     write mixed 12000
     poll prints 0 local_bytes moved 1
     plan __remote_log_metadata 1
-    must run_plan __remote_log_metadata
+    must run_plan __remote_log_metadata --accept __remote_log_metadata
 }
 
 a_remote_record()
