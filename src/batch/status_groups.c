@@ -22,6 +22,10 @@ static struct group_finding by_state(const struct consumer_group *gr)
 			"blocked by the cluster" };
 	case GROUP_STUCK:
 		return (struct group_finding){ HEALTH_GROUP_STUCK, "stuck", NULL };
+	case GROUP_REBALANCING:
+		if (group_has_stuck_partition(gr))
+			return (struct group_finding){ HEALTH_GROUP_STUCK, "stuck", "rebalancing" };
+		return (struct group_finding){ .heading = NULL };
 	case GROUP_STOPPED:
 		return (struct group_finding){ HEALTH_GROUP_STOPPED, "stopped", NULL };
 	case GROUP_UNKNOWN:

@@ -6,6 +6,7 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "core/rounds/narrow.h"
+#include "core/traffic/answers.h"
 
 enum {
 	UNKNOWN_TOPIC = 3,
@@ -145,38 +146,53 @@ static struct reported_offsets offsets_of(
 
 	for (int k = 0; k < FLOW_PARTITIONS * (group->is_listed_twice ? 2 : 1); k++) {
 		int i = k % FLOW_PARTITIONS;
+		bool is_assigned = i != group->unassigned && !group->gets_no_partitions;
 
-		if (member == FLOW_NONE ||
-			(i % group->n_members == member && i != group->unassigned))
+		if (member == FLOW_NONE || (is_assigned && i % group->n_members == member))
 			out.v[out.n++] = (struct reported_offset){ "orders", i,
 				.offset = group->uncommitted & 1u << i ? -1 : group->committed[i] };
 	}
 	return out;
 }
 
+static struct reported_offsets share_offsets_of(
+	const struct flow *fl, const struct flow_group *group, struct arena *ar)
+{
+	struct reported_offsets out = offsets_of(group, FLOW_NONE, ar);
+
+	for (uint32_t i = 0; i < out.n; i++) {
+		struct reported_offset *one = &out.v[i];
+
+		one->lag = group->hides_share_lag ? -1 : fl->end[one->partition] - one->offset;
+		one->offset = larger(one->offset - group->start_trails_by, 0);
+	}
+	return out;
+}
+
+static bool describes_members(enum traffic_kind kind)
+{
+	return kind == TRAFFIC_CLASSIC || kind == TRAFFIC_CONSUMER || kind == TRAFFIC_SHARE ||
+		kind == TRAFFIC_STREAMS;
+}
+
 static struct reported_group report_group(
 	const struct flow *fl, const struct flow_group *group, const struct traffic_answer *an)
 {
-	struct reported_group out = { group->name, .protocol = group->protocol,
-		.state = group->n_members > 0 ? group->state : "Empty", .error = group->error,
+	struct reported_group out = { group->name, .type = group->type, .epoch = group->epoch,
+		.protocol = group->protocol, .state = group->n_members > 0 ? group->state : "Empty",
+		.error = group->error,
 		.members = arena_alloc(
 			an->ar, sizeof(*out.members) * (size_t)(group->n_members + 1)) };
 
-	if (group->is_share)
-		out.type = "share";
-	if (an->kind == TRAFFIC_SHARE && group->n_members > 0)
-		out.members[out.n_members++] = (struct reported_member){ .id = "m0",
-			.client_id = "app-0",
-			.host = "/10.0.0.1",
-			.subscribed = group->subscribed,
-			.n_subscribed = 1 };
+	if (an->kind == TRAFFIC_SHARE_OFFSETS && !group->gets_no_partitions)
+		out.offsets = share_offsets_of(fl, group, an->ar);
 	if (an->kind == TRAFFIC_COMMITS && !fl->hides_topics)
 		out.offsets = offsets_of(group, FLOW_NONE, an->ar);
 	if (an->kind == TRAFFIC_STABLE_COMMITS && group->has_pending_commit) {
 		out.offsets = offsets_of(group, FLOW_NONE, an->ar);
 		out.offsets.v[0].error = UNSTABLE_COMMIT;
 	}
-	for (int i = 0; an->kind == TRAFFIC_CLASSIC && i < group->n_members; i++)
+	for (int i = 0; describes_members(an->kind) && i < group->n_members; i++)
 		out.members[out.n_members++] = (struct reported_member){
 			arena_printf(an->ar, "m%d-%d", i, group->generation),
 			arena_printf(an->ar, "app-%d", i), "/10.0.0.1",

@@ -15,6 +15,8 @@ enum { FLOW_RECORD_BYTES = 1000 };
 /* Change it between two calls of flow_pass. */
 struct flow_group {
 	const char *name, *protocol, *state;
+	const char *type;      /* as Kafka 4 lists it; NULL: classic */
+	int epoch;             /* of a group that isn't classic */
 	int n_members;         /* partition N has member N % n_members */
 	int generation;        /* a part of the members' ids */
 	int restart_every_s;   /* raises the generation; 0: never */
@@ -25,7 +27,9 @@ struct flow_group {
 	unsigned uncommitted;      /* a bit for each partition on which it has no commit */
 	const char *subscribed[2]; /* the topic of each member; NULL: unknown */
 	bool has_pending_commit;   /* on partition 0 */
-	bool is_share;             /* its members get no partition */
+	bool gets_no_partitions;   /* as a share group without its state topic */
+	int64_t start_trails_by;   /* a share group's start offset is so far before its commit */
+	bool hides_share_lag;      /* as Kafka 4.1 does */
 	bool is_listed_twice;      /* each partition in OffsetFetch */
 	int64_t position[FLOW_PARTITIONS], committed[FLOW_PARTITIONS];
 	unsigned seen; /* a bit for each state that a round has given it */

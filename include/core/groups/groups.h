@@ -136,13 +136,14 @@ struct consumer_group {
 	uint32_t listed, described, fetched; /* the last round with such an answer */
 	uint32_t n_missed;                   /* rounds in which its coordinator didn't list it */
 	int16_t error;
-	int32_t epoch;
+	int32_t epoch;        /* 0 in a classic group */
 	bool has_assignments; /* so the group has left a partition that has no member */
 	bool has_departure;   /* since the last sample */
 
 	/* For the judge. One bit per sample, the newest lowest. */
 	uint32_t departures, unsettled, memberless;
 	uint32_t n_lone_commits, n_behind; /* samples in a row */
+	int32_t sampled_epoch;
 	struct group_sample behind_from;
 	struct since empty_since;
 	wall_ms orphaned;     /* since then its coordinator is down; {0}: it isn't */
@@ -175,6 +176,8 @@ bool group_state_is_alarm(enum group_state state);
 int64_t group_rank(const struct consumer_group *gr);
 /* The group has members, or kafops sees a client commit without being one. */
 bool group_is_running(const struct consumer_group *gr);
+/* A group that is rebalancing can have one, too. */
+bool group_has_stuck_partition(const struct consumer_group *gr);
 /* The partition has neither a commit nor a member. */
 bool partition_is_unclaimed(const struct group_partition *pa);
 /* Counts the groups that are slow or worse. */

@@ -172,6 +172,14 @@ bool group_is_running(const struct consumer_group *gr)
 	return gr->n_members > 0 || (gr->n_lone_commits > 0 && !has_ended);
 }
 
+bool group_has_stuck_partition(const struct consumer_group *gr)
+{
+	for (size_t i = 0; i < gr->n_parts; i++)
+		if (gr->parts[i].is_stuck)
+			return true;
+	return false;
+}
+
 bool partition_is_unclaimed(const struct group_partition *pa)
 {
 	return pa->offset < 0 && pa->member == NO_MEMBER;

@@ -321,6 +321,15 @@ static bool has_unseen_member(const struct consumer_group *gr, const struct samp
 		gr->n_lone_commits <= UNSEEN_COMMITS;
 }
 
+/*
+ * From Kafka 4.1 on, a partition that changes its racks raises the epoch of each group that reads
+ * its topic. During a drain, a healthy group can so be reconciling at every sample.
+ */
+static bool is_in_same_rebalance(const struct consumer_group *gr)
+{
+	return group_is_unsettled(gr) && (gr->n_samples == 0 || gr->epoch == gr->sampled_epoch);
+}
+
 void judge_sample(const struct cluster *cl, struct consumer_group *gr, wall_ms now)
 {
 	struct sample_change ch = { .now = now,
@@ -351,7 +360,8 @@ void judge_sample(const struct cluster *cl, struct consumer_group *gr, wall_ms n
 	else if (ch.has_moved && (gr->memberless & LAST(1)))
 		gr->n_lone_commits++;
 	gr->departures = gr->departures << 1 | (gr->has_departure || has_unseen_member(gr, &ch));
-	gr->unsettled = gr->unsettled << 1 | group_is_unsettled(gr);
+	gr->unsettled = gr->unsettled << 1 | is_in_same_rebalance(gr);
+	gr->sampled_epoch = gr->epoch;
 	gr->memberless = gr->memberless << 1 | (gr->n_members == 0);
 	gr->has_departure = false;
 	learn_gap(gr, &ch);

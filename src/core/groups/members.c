@@ -98,11 +98,9 @@ static void note_departure(struct consumer_group *gr, struct group_member *membe
 	gr->has_departure = true;
 }
 
-/* True: a member has joined. */
-static bool replace_members(struct consumer_group *gr, struct reported_group *from, wall_ms now)
+static void replace_members(struct consumer_group *gr, struct reported_group *from, wall_ms now)
 {
 	struct group_member *members = mem_array(from->n_members + 1, sizeof(*members));
-	bool has_joined = false;
 	size_t old = 0;
 
 	if (from->n_members > 1)
@@ -118,14 +116,12 @@ static bool replace_members(struct consumer_group *gr, struct reported_group *fr
 		}
 		members[i] = (struct group_member){ mem_strdup(member->id),
 			mem_strdup(member->client_id), mem_strdup(member->host) };
-		has_joined = true;
 	}
 	while (old < gr->n_members)
 		note_departure(gr, &gr->members[old++], now);
 	mem_free(&gr->members);
 	gr->members = members;
 	gr->n_members = from->n_members;
-	return has_joined;
 }
 
 /* A client writes the assignments, and can invent partitions. */
@@ -167,10 +163,9 @@ void members_take(const struct cluster *cl, struct consumer_group *gr, struct re
 {
 	struct traffic *tr = cl->traffic;
 	struct finder fi = { .tr = tr, .gr = gr, .n_sorted = gr->n_parts };
-	bool had_members = gr->n_members > 0, has_joined = replace_members(gr, from, now);
+	bool had_members = gr->n_members > 0;
 
-	/* A new epoch without a join means that a member came and left between two rounds. */
-	gr->has_departure |= gr->described && from->epoch != gr->epoch && !has_joined;
+	replace_members(gr, from, now);
 	if (gr->n_members == 0 && (had_members || !gr->described))
 		gr->empty_since = (struct since){ now, had_members };
 	gr->epoch = from->epoch;

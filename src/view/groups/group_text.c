@@ -303,6 +303,7 @@ static void explain_stuck(struct explaining *ex)
 static void explain_rebalance(struct explaining *ex)
 {
 	const struct consumer_group *gr = ex->gr;
+	struct found_partitions stuck = find(ex, is_stuck);
 
 	if (gr->n_departures > 1 && gr->departed.id)
 		say(ex, "members left %u times, last %s", gr->n_departures,
@@ -311,6 +312,8 @@ static void explain_rebalance(struct explaining *ex)
 		say(ex, "the rebalance is waiting for a member");
 	else
 		say(ex, "its members keep changing");
+	if (stuck.n > 0)
+		say(ex, "no progress on %s", stuck.names);
 }
 
 static const char *rate_text(double rate, struct arena *ar)

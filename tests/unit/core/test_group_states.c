@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "base/array.h"
+#include "core/groups/next.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
 
@@ -532,6 +534,61 @@ static void a_group_between_two_coordinators_is_not_deleted(void **unused)
 	assert_null(judged());
 }
 
+static const char *const kafka_4_types[] = { "consumer", "share", "streams" };
+
+/* Each move raises the epoch, and the sample may find the members still reconciling. */
+static void watch_drain(const char *type, const char *kafka_state)
+{
+	billing->type = type;
+	flow_watch(fl, 60);
+	billing->seen = 0;
+	billing->state = kafka_state;
+	for (int move = 0; move < 24; move++) {
+		billing->epoch++;
+		flow_watch(fl, 10);
+	}
+}
+
+static void a_drain_leaves_a_healthy_group_of_kafka_4_ok(void **unused)
+{
+	for (size_t i = 0; i < 2 * array_length(kafka_4_types); i++) {
+		start_again(5, 0, false);
+		watch_drain(kafka_4_types[i / 2], i % 2 ? "Reconciling" : "Stable");
+		assert_int_equal(billing->seen, BIT(OK));
+	}
+}
+
+static void a_drain_hides_no_stuck_group_of_kafka_4(void **unused)
+{
+	for (size_t i = 0; i < 2 * array_length(kafka_4_types); i++) {
+		start_again(5, 0, false);
+		billing->stuck = 1;
+		watch_drain(kafka_4_types[i / 2], i % 2 ? "Reconciling" : "Stable");
+		assert_int_equal(judged()->state, GROUP_STUCK);
+		assert_false(billing->seen & BIT(REBALANCING));
+	}
+}
+
+static void a_reconciliation_that_does_not_end_is_a_rebalance(void **unused)
+{
+	billing->type = "consumer";
+	flow_watch(fl, 60);
+	billing->epoch++;
+	billing->state = "Reconciling";
+	assert_becomes(GROUP_REBALANCING, 40);
+}
+
+static void a_rebalancing_group_keeps_its_stuck_partition(void **unused)
+{
+	flow_watch(fl, 60);
+	billing->restart_every_s = 2;
+	assert_becomes(GROUP_REBALANCING, 40);
+	assert_false(group_has_stuck_partition(judged()));
+	billing->stuck = 1;
+	assert_keeps(GROUP_REBALANCING, 60);
+	assert_true(group_has_stuck_partition(judged()));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -572,6 +629,10 @@ UNIT_MAIN()
 		TEST(two_equal_stops_teach_no_commit_interval),
 		TEST(a_group_that_always_works_with_pauses_is_not_stuck),
 		TEST(a_group_between_two_coordinators_is_not_deleted),
+		TEST(a_drain_leaves_a_healthy_group_of_kafka_4_ok),
+		TEST(a_drain_hides_no_stuck_group_of_kafka_4),
+		TEST(a_reconciliation_that_does_not_end_is_a_rebalance),
+		TEST(a_rebalancing_group_keeps_its_stuck_partition),
 		TEST(held_records_show_before_the_min_isr_is_read),
 	};
 

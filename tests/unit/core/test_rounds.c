@@ -344,7 +344,8 @@ static void the_check_knows_no_readers_while_a_coordinator_moves(void **unused)
 
 static void a_share_group_without_its_state_topic_is_blocked_and_never_ok(void **unused)
 {
-	billing->is_share = true;
+	billing->type = "share";
+	billing->gets_no_partitions = true;
 	billing->subscribed[0] = "orders";
 	flow_watch(fl, 20);
 	assert_int_equal(found()->sum.n_unknown, FLOW_PARTITIONS);
