@@ -40,7 +40,7 @@ static void open_page(struct console *co, bool is_skipping)
 	/* A skip changes the order of the rows, and the cursor must stay on its row. */
 	tablewin_move(&sc->tw, screen_table(sc), 0);
 	fetch(co,
-		&(struct peek){ gr->name, pa->log->topic, pa->log->partition, pa->offset,
+		&(struct peek){ gr->name, pa->log->topic, pa->log->partition, pa->position,
 			.wants_contents = !is_skipping && !co->opt->policy.forbids_peek,
 			.is_skipping = is_skipping });
 	console_open(co, &peek_page, NULL);

@@ -33,6 +33,7 @@ enum group_blocker {
 struct group_partition {
 	struct partition_log *log;
 	int64_t offset, lag, lost; /* -1: none or unknown */
+	int64_t position;          /* where it reads on; for a share group, see reader_position */
 	/* The offset in the open round, and a share group's lag as its coordinator reports it. */
 	int64_t incoming, reported_lag;
 	int64_t sampled, sampled_end; /* at the group's last sample; -1: unknown */

@@ -44,6 +44,12 @@ struct next_read next_read_of(int64_t committed, struct log_range range,
 	const struct record_search *search, enum isolation isolation);
 /* The same for a group's partition, as the last round saw it. */
 struct next_read group_next_read(const struct group_partition *pa, enum isolation isolation);
+/*
+ * Where the newest answer about the group puts the reader of a log with this end. That is its
+ * commit. But a share group's start offset can trail by a batch that it has acknowledged, and
+ * only the lag leaves that batch out.
+ */
+int64_t reader_position(const struct group_partition *pa, int64_t end);
 /* Why that is NEXT_UNFETCHED, as a phrase. */
 const char *why_unfetched(
 	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation);

@@ -91,7 +91,7 @@ static bool find_commit(struct batch_job *job, struct peek *wanted)
 	const struct group_partition *pa =
 		group_partition_find(gr, wanted->topic, wanted->partition);
 
-	wanted->offset = pa ? pa->offset : -1;
+	wanted->offset = pa ? pa->position : -1;
 	return true;
 }
 

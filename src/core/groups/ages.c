@@ -95,7 +95,7 @@ dur_ms partition_behind(const struct group_partition *pa, wall_ms now)
 		return 0;
 	if (!has_start || !bracket_is_narrow(&pa->unread, now))
 		return -1;
-	double part = (double)(larger(pa->offset, next.offset) + 1 - lo->offset) /
+	double part = (double)(larger(pa->position, next.offset) + 1 - lo->offset) /
 		(double)(hi->offset - lo->offset);
 
 	return larger(0, now.ms - lo->at.ms - (dur_ms)(part * (double)(hi->at.ms - lo->at.ms)));

@@ -54,9 +54,9 @@ static struct group_partition *finder_need(struct finder *fi, const struct repor
 		fi->logs = logs_need(fi->tr, one->topic);
 	fi->topic = one->topic;
 	struct group_partition new = { log_need(fi->tr, fi->logs, one->partition), .offset = -1,
-		.lag = -1, .lost = -1, .incoming = -1, .reported_lag = -1, .sampled = -1,
-		.sampled_end = -1, .rate = -1, .member = NO_MEMBER, .search.from = -1,
-		.first_end = -1 };
+		.position = -1, .lag = -1, .lost = -1, .incoming = -1, .reported_lag = -1,
+		.sampled = -1, .sampled_end = -1, .rate = -1, .member = NO_MEMBER,
+		.search.from = -1, .first_end = -1 };
 	size_t at = lower_bound(i, fi->n_sorted, group_partition_cmp(&gr->parts[i], &new) < 0);
 
 	if (at < fi->n_sorted && gr->parts[at].log == new.log)
@@ -239,7 +239,8 @@ void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct re
 		pa->incoming = one->offset;
 		if (one->metadata)
 			keep_metadata(gr, pa, one->metadata);
-		pa->reported_lag = one->lag <= OFFSET_MAX ? larger(one->lag, -1) : -1;
+		if (gr->type == GROUP_SHARE && one->lag <= OFFSET_MAX)
+			pa->reported_lag = larger(one->lag, -1);
 	}
 	finder_end(&fi);
 	gr->fetched = tr->round;
@@ -354,15 +355,15 @@ static void set_lag(struct group_partition *pa, bool is_share, wall_ms now)
 	pa->has_unread = false;
 	if (next.kind == NEXT_UNKNOWN || pa->log->is_skipped)
 		return;
-	if (pa->offset >= 0 || is_empty(pa->log)) {
-		pa->lag = larger(range->end - larger(pa->offset, range->start), 0);
+	bool has_lag = is_share ? pa->reported_lag >= 0 : pa->offset >= 0 || is_empty(pa->log);
+
+	if (has_lag) {
+		pa->lag = larger(range->end - larger(pa->position, range->start), 0);
 		pa->lost = next.lost;
 	}
-	if (is_share)
-		pa->lag = pa->reported_lag;
 	if (!pa->is_left)
 		pa->has_unread = is_share ? pa->lag > MARKER_LAG : has_unread(pa);
-	if (!bracket_unread(&pa->unread, pa, pa->offset, *range, now))
+	if (!bracket_unread(&pa->unread, pa, pa->position, *range, now))
 		pa->unread = (struct bracket){ .is_dateless = pa->unread.is_dateless };
 }
 
@@ -383,6 +384,7 @@ void group_publish(const struct cluster *cl, struct consumer_group *gr, wall_ms 
 			continue;
 		}
 		pa->offset = pa->incoming;
+		pa->position = reader_position(pa, pa->log->range.end);
 		if (partition_is_unclaimed(pa) && !pa->is_of_read_topic)
 			continue;
 		if (is_new_log && pa->searched.ms != cl->traffic->begun.ms)

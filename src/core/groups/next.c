@@ -91,14 +91,21 @@ struct next_read next_read_of(int64_t committed, struct log_range range,
 	return next;
 }
 
+int64_t reader_position(const struct group_partition *pa, int64_t end)
+{
+	if (pa->reported_lag < 0 || end < 0)
+		return pa->incoming;
+	return larger(pa->incoming, end - pa->reported_lag);
+}
+
 struct next_read group_next_read(const struct group_partition *pa, enum isolation isolation)
 {
-	return next_read_of(pa->offset, pa->log->range, &pa->search, isolation);
+	return next_read_of(pa->position, pa->log->range, &pa->search, isolation);
 }
 
 struct next_read judged_next_read(const struct group_partition *pa)
 {
-	int64_t from = larger(larger(pa->offset, pa->first_end), pa->log->range.start);
+	int64_t from = larger(larger(pa->position, pa->first_end), pa->log->range.start);
 
 	return next_read_of(from, pa->log->range, &pa->search, READ_COMMITTED);
 }

@@ -4,6 +4,7 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "base/str.h"
+#include "core/groups/next.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/newest.h"
 #include "core/zookeeper/zkconsumers.h"
@@ -20,7 +21,7 @@ static bool has_troubling_lag(const struct consumer_group *gr, const struct grou
 {
 	if (gr->n_samples == 0 && !gr->failure)
 		return gr->n_members == 0 && pa->incoming >= 0 &&
-			pa->incoming < pa->log->incoming.end;
+			reader_position(pa, pa->log->incoming.end) < pa->log->incoming.end;
 	return gr->is_current && gr->state < GROUP_OK && pa->lag > 0 && !pa->is_left;
 }
 

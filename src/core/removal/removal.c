@@ -497,7 +497,7 @@ static bool has_passed_recent_end(const struct traffic *tr, const struct group_p
 	for (size_t i = 0; i < pa->log->n_samples; i++) {
 		const struct offset_sample *sample = &pa->log->samples[i];
 
-		if (tr->seen.ms - sample->at.ms <= COMMITTING_MS && pa->offset >= sample->offset)
+		if (tr->seen.ms - sample->at.ms <= COMMITTING_MS && pa->position >= sample->offset)
 			return true;
 	}
 	return false;
@@ -507,7 +507,7 @@ static bool lacks_only_new_records(const struct traffic *tr, const struct group_
 {
 	int64_t first_new = log_offset_at(pa->log, (wall_ms){ tr->begun.ms - RECENT_MS });
 
-	return pa->member != NO_MEMBER && first_new >= 0 && pa->offset >= first_new;
+	return pa->member != NO_MEMBER && first_new >= 0 && pa->position >= first_new;
 }
 
 /* Aborted records count, because Java's default isolation.level delivers them. */
@@ -517,7 +517,7 @@ static void add_loss(struct reader_loss *loss, const struct traffic *tr,
 	struct log_range range = pa->log->range;
 	struct log_range left = { kept_from, -1, larger(range.end, kept_from) };
 	struct next_read now = group_next_read(pa, READ_UNCOMMITTED);
-	struct next_read then = next_read_of(pa->offset, left, NULL, READ_UNCOMMITTED);
+	struct next_read then = next_read_of(pa->position, left, NULL, READ_UNCOMMITTED);
 	bool has_read_all = now.kind == NEXT_NOTHING || has_passed_recent_end(tr, pa);
 	bool keeps_up = has_read_all && pa->member != NO_MEMBER;
 

@@ -214,8 +214,9 @@ static void query_logs(struct next_step *ns, const struct round_limits *limits)
 static bool needs_search(
 	const struct traffic *tr, const struct group_partition *pa, struct bracket *br)
 {
-	if (pa->log->error != 0 ||
-		!bracket_unread(br, pa, pa->incoming, pa->log->incoming, tr->begun))
+	int64_t position = reader_position(pa, pa->log->incoming.end);
+
+	if (pa->log->error != 0 || !bracket_unread(br, pa, position, pa->log->incoming, tr->begun))
 		return false;
 	return !br->is_dateless && !bracket_is_narrow(br, tr->begun);
 }

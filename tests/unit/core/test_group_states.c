@@ -589,6 +589,61 @@ static void a_rebalancing_group_keeps_its_stuck_partition(void **unused)
 	assert_true(group_has_stuck_partition(judged()));
 }
 
+/* The group has acknowledged all 300 records of each partition in one batch, and has stopped. */
+static void acknowledge_one_batch(void)
+{
+	billing->type = "share";
+	billing->start_trails_by = 300;
+	billing->commit_every_s = 3;
+	flow_pass(fl, 3);
+	write_per_second(0);
+	stop();
+	flow_pass(fl, 600);
+}
+
+static void a_share_group_loses_no_record_that_it_has_acknowledged(void **unused)
+{
+	acknowledge_one_batch();
+	fl->start[0] = 300;
+	assert_keeps(GROUP_IDLE, 30);
+	assert_int_equal(judged()->parts[0].offset, 0);
+	assert_int_equal(judged()->sum.lost, 0);
+	assert_int_equal(group_next_read(&judged()->parts[1], READ_COMMITTED).kind, NEXT_NOTHING);
+}
+
+static void a_share_group_is_as_far_behind_as_its_lag_says(void **unused)
+{
+	acknowledge_one_batch();
+	write_per_second(1);
+	flow_pass(fl, 50);
+	flow_round(fl);
+	assert_int_equal(group_next_read(&judged()->parts[0], READ_COMMITTED).offset, 300);
+	assert_in_range(judged()->sum.behind, 40000, 60000);
+}
+
+static void a_share_group_that_retention_overtakes_loses_data(void **unused)
+{
+	acknowledge_one_batch();
+	write_per_second(1);
+	flow_pass(fl, 50);
+	fl->start[0] = 320;
+	flow_round(fl);
+	assert_int_equal(judged()->state, GROUP_LOSING_DATA);
+	assert_int_equal(judged()->sum.lost, 20);
+	assert_int_equal(judged()->parts[0].lag, 30);
+}
+
+static void without_its_lag_the_loss_of_a_share_group_is_unknown(void **unused)
+{
+	billing->hides_share_lag = true;
+	acknowledge_one_batch();
+	fl->start[0] = 300;
+	flow_watch(fl, 30);
+	assert_false(billing->seen & BIT(LOSING_DATA));
+	assert_int_equal(judged()->parts[0].lost, -1);
+	assert_int_equal(judged()->sum.behind, -1);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -633,6 +688,10 @@ UNIT_MAIN()
 		TEST(a_drain_hides_no_stuck_group_of_kafka_4),
 		TEST(a_reconciliation_that_does_not_end_is_a_rebalance),
 		TEST(a_rebalancing_group_keeps_its_stuck_partition),
+		TEST(a_share_group_loses_no_record_that_it_has_acknowledged),
+		TEST(a_share_group_is_as_far_behind_as_its_lag_says),
+		TEST(a_share_group_that_retention_overtakes_loses_data),
+		TEST(without_its_lag_the_loss_of_a_share_group_is_unknown),
 		TEST(held_records_show_before_the_min_isr_is_read),
 	};
 
