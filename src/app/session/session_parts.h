@@ -62,6 +62,7 @@ struct rounds {
 	bool awaits_consumers;   /* of ZooKeeper */
 	mono_ms consumers_due;   /* for NEED_ACTIVITY */
 	mono_ms begun;           /* the last full round; before the first, the first need for one */
+	uint32_t n_offline;      /* partitions, when that round began */
 	mono_ms topics_begun;    /* the same, also counting rounds without the groups */
 	mono_ms requested;       /* a round begins then; {0}: no */
 	mono_ms topics_requested; /* the same for a round that may leave the groups out */

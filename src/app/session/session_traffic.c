@@ -3,6 +3,7 @@
 #include "app/reach.h"
 #include "base/mem.h"
 #include "core/cluster/behaviour.h"
+#include "core/cluster/health.h"
 #include "core/groups/readers.h"
 #include "core/groups/state_owner.h"
 #include "core/rates/rates.h"
@@ -20,6 +21,8 @@ enum { SIZES_FRESH_MS = 1200 };
 enum { SKIP_PATIENCE_MS = 30000 };
 /* While the operator scrolls, narrow rounds come so many times as often. */
 enum { SCROLLING_TIMES = 3 };
+/* A partition that goes offline blocks its groups, so the next round comes this soon. */
+enum { AFTER_OUTAGE_MS = 3000 };
 /* An older tail lacks too many commits to judge a group at the end of the round. */
 enum { TAILS_FRESH_MS = 5000 };
 
@@ -201,6 +204,11 @@ static bool knows_cluster(const struct cluster *cl)
 	return cluster_was_read(cl) || cl->metadata_fact.know == KNOW_PRESENT;
 }
 
+static uint32_t offline_partitions(const struct session *ss)
+{
+	return topic_count(&session_cluster(ss)->totals, PT_OFFLINE);
+}
+
 /* {0}: never. */
 static mono_ms groups_due(const struct session *ss)
 {
@@ -214,6 +222,8 @@ static mono_ms groups_due(const struct session *ss)
 		interval = interval > TRAFFIC_ON_VIEW_MS ? FIRST_SCREEN_MS : 0;
 	if (ro->has_new_rows && interval < TRAFFIC_OFF_VIEW_MS)
 		interval /= SCROLLING_TIMES;
+	if (tr->n_groups > 0 && offline_partitions(ss) > ro->n_offline)
+		interval = dur_sooner(interval, AFTER_OUTAGE_MS);
 	return (mono_ms){ ro->begun.ms + interval };
 }
 
@@ -272,7 +282,10 @@ bool rounds_turn(struct session *ss)
 		(ro->requested.ms || (due.ms && due.ms <= now.ms + SIZES_FRESH_MS));
 
 	ro->topics_begun = now;
-	ro->begun = has_groups ? now : ro->begun;
+	if (has_groups) {
+		ro->begun = now;
+		ro->n_offline = offline_partitions(ss);
+	}
 	if (ro->requested.ms <= now.ms)
 		ro->requested.ms = 0;
 	if (ro->topics_requested.ms <= now.ms)

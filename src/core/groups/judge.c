@@ -119,7 +119,9 @@ dur_ms partition_patience(const struct consumer_group *gr, const struct group_pa
 {
 	dur_ms patience = patience_of(gr, (dur_ms)USUAL_INTERVAL_MS * INTERVALS);
 
-	if (pa->blocker == BLOCKED_BY_NO_LEADER || pa->blocker == BLOCKED_BY_SHARE_START)
+	if (pa->blocker == BLOCKED_BY_NO_LEADER)
+		return 0;
+	if (pa->blocker == BLOCKED_BY_SHARE_START)
 		return LEAST_PATIENCE_MS;
 	return pa->is_unassigned ? larger(patience, DISCOVERY_MS) : patience;
 }
@@ -378,10 +380,11 @@ void judge_interrupt(const struct cluster *cl, struct consumer_group *gr, wall_m
 			gr->parts[i].sampled_end = -1;
 	if (!group_lacks_coordinator(cl, gr)) {
 		gr->orphaned = (wall_ms){ 0 };
-	} else if (!gr->orphaned.ms) {
+		return;
+	}
+	if (!gr->orphaned.ms)
 		gr->orphaned = now;
-	} else if (group_is_running(gr) &&
-		now.ms - gr->orphaned.ms >= LEAST_PATIENCE_MS - JITTER_MS) {
+	if (group_is_running(gr)) {
 		gr->state = GROUP_BLOCKED;
 		gr->since = (struct since){ gr->orphaned, false };
 	}
@@ -509,7 +512,8 @@ static struct since find_blocked(struct consumer_group *gr, bool is_read, struct
 
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		struct group_partition *pa = &gr->parts[i];
-		dur_ms lasted = sampled_at(gr).ms - pa->blocker_since.ms;
+		/* A round between two samples can find the blocker. */
+		dur_ms lasted = larger(sampled_at(gr).ms - pa->blocker_since.ms, 0);
 		/* A transaction that holds the next record is the cause, even if found late. */
 		bool came_later = gr->state == GROUP_STUCK && lasted < LEAST_PATIENCE_MS &&
 			pa->blocker != BLOCKED_BY_TRANSACTION;

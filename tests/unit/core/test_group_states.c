@@ -644,6 +644,36 @@ static void without_its_lag_the_loss_of_a_share_group_is_unknown(void **unused)
 	assert_int_equal(judged()->sum.behind, -1);
 }
 
+static void an_offline_partition_blocks_its_group_without_another_sample(void **unused)
+{
+	flow_watch(fl, 60);
+	flow_pass(fl, 2);
+	flow_leaders(fl, -1, 1);
+	flow_round(fl);
+	assert_int_equal(judged()->state, GROUP_BLOCKED);
+	assert_keeps(GROUP_BLOCKED, 60);
+	flow_leaders(fl, 2, 1);
+	billing->seen = 0;
+	flow_watch(fl, 30);
+	assert_int_equal(billing->seen & ~HARMLESS, 0);
+}
+
+static void a_dead_coordinator_blocks_its_group_without_another_sample(void **unused)
+{
+	flow_watch(fl, 60);
+	flow_leaders(fl, 2, -1);
+	flow_round(fl);
+	assert_int_equal(group_state_of(judged()), GROUP_BLOCKED);
+}
+
+static void an_offline_partition_blocks_no_stopped_group(void **unused)
+{
+	stop();
+	assert_becomes(GROUP_STOPPED, 60);
+	flow_leaders(fl, -1, 1);
+	assert_keeps(GROUP_STOPPED, 60);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -692,6 +722,9 @@ UNIT_MAIN()
 		TEST(a_share_group_is_as_far_behind_as_its_lag_says),
 		TEST(a_share_group_that_retention_overtakes_loses_data),
 		TEST(without_its_lag_the_loss_of_a_share_group_is_unknown),
+		TEST(an_offline_partition_blocks_its_group_without_another_sample),
+		TEST(a_dead_coordinator_blocks_its_group_without_another_sample),
+		TEST(an_offline_partition_blocks_no_stopped_group),
 		TEST(held_records_show_before_the_min_isr_is_read),
 	};
 

@@ -137,7 +137,7 @@ static void odd_partitions_are_explained(void **unused)
 	billing->position[0] = 1000000;
 	flow_leaders(fl, -1, 1);
 	flow_watch(fl, 20);
-	assert_has(PAGE, "lag of orders 1 unknown: the partition has no leader");
+	assert_has(PAGE, "orders 1: no leader");
 	assert_has(PAGE, "offset beyond the end of orders 0");
 	assert_has(PAGE, "no longer reads orders 2");
 }
@@ -346,9 +346,8 @@ static void an_offline_partition_blocks_its_group_under_the_cause(void **unused)
 		"isr=2\n"
 		"says orders 2 leader=1 replicas=1 isr=1\nmetadata 1 all controller=1");
 	billing->stuck = 1;
-	flow_watch(fl, 20);
 	assert_was_healthy();
-	flow_watch(fl, 20);
+	flow_round(fl);
 	assert_string_equal(state(), "blocked");
 	assert_has(PAGE, "orders 1: no leader");
 	struct problems *problems = problems_new();
