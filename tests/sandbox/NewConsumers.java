@@ -2,9 +2,12 @@
 //
 // The members of share groups and Streams applications, for Consumers.java. Only the newest Kafka has them.
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -19,11 +22,19 @@ import org.apache.kafka.streams.state.Stores;
 public class NewConsumers {
     private static final Duration TURN = Duration.ofMillis(200);
 
+    // The member stays in its group, and processes nothing, while the file of the setting "hangs" exists.
+    private static void hang(Properties settings, BooleanSupplier isWanted) {
+        String file = settings.getProperty("hangs");
+        while (file != null && Files.exists(Path.of(file)) && isWanted.getAsBoolean())
+            LockSupport.parkNanos(TURN.toNanos());
+    }
+
     public static void share(Properties settings, String topic, BooleanSupplier isWanted) throws Exception {
         try (var consumer = new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(topic));
             while (isWanted.getAsBoolean()) {
                 consumer.poll(TURN);
+                hang(settings, isWanted);
                 Thread.sleep(TURN.toMillis());
             }
         }
@@ -31,7 +42,7 @@ public class NewConsumers {
 
     public static void streams(Properties settings, String topic, BooleanSupplier isWanted) throws Exception {
         StreamsBuilder builder = new StreamsBuilder();
-        builder.stream(topic, Consumed.with(Serdes.ByteArray(), Serdes.ByteArray())).foreach((key, value) -> { });
+        builder.stream(topic, Consumed.with(Serdes.ByteArray(), Serdes.ByteArray())).foreach((key, value) -> hang(settings, isWanted));
         settings.put("group.protocol", "streams");
         run(builder, settings, isWanted);
     }

@@ -54,6 +54,7 @@ struct group_partition {
 	bool has_unread;          /* a running reader has a reason to commit */
 	bool had_unread;          /* at the group's last sample */
 	bool is_of_read_topic;    /* so it stays without a commit and a member */
+	bool has_share_state;     /* the coordinator lists it, perhaps without an offset */
 	bool is_unassigned;       /* the members read the topic, but none has this partition */
 	bool is_misassigned;      /* its member doesn't subscribe to the topic */
 	bool is_left;             /* no member reads it, or subscribes to its topic */

@@ -20,6 +20,9 @@ struct next_read judged_next_read(const struct group_partition *pa);
 void query_blockers(struct next_step *ns, const struct consumer_group *gr);
 enum group_blocker blocker_of(const struct cluster *cl, const struct consumer_group *gr,
 	const struct group_partition *pa);
+/* The partition of SHARE_STATE_TOPIC that has a part of this share group's state is offline. */
+bool group_lacks_share_state(const struct cluster *cl, const struct consumer_group *gr);
+/* The same, or the group's partition of OFFSETS_TOPIC is offline. */
 bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr);
 
 /* groups.c */

@@ -137,6 +137,7 @@ struct traffic {
 		bool has_listed, is_unreachable;
 		bool has_slow_search; /* by time. The broker answers other requests */
 		char *failure;        /* the first of the round */
+		char *share_failure;  /* only the offsets of share groups are missing */
 	} * brokers;
 	size_t n_brokers;
 	int64_t clock_offset; /* the wall clock minus the monotonic clock */

@@ -43,6 +43,7 @@ struct read_type {
 	bool needs_zookeeper;   /* on a broker that has one (io/kafka/guarded.h) */
 	bool is_forwarded;      /* to a controller (io/kafka/forwarded.h) */
 	bool reads_remote;      /* with tiered storage (io/kafka/remote.h) */
+	bool is_passed_on;      /* to a coordinator on another broker (the same file) */
 	bool needs_checked_map; /* a wrong broker behind the address map would answer it, too */
 	const char *forbidden;  /* names the missing right, and what is unknown without it */
 	const char *forbidden_alone; /* without ZooKeeper; short enough for a row of a screen */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds what in the cluster holds a reader back. The judge decides whether that has lasted. */
+#include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/groups/next.h"
 #include "core/groups/update.h"
@@ -22,9 +23,41 @@ static bool lacks_replicas(const struct cluster *cl)
 	return cluster_unwritable_partitions(cl) > 0 || topic_count(&cl->totals, PT_UNDER) > 0;
 }
 
+/* The partition of SHARE_STATE_TOPIC for one partition of a group, as in SharePartitionKey. */
+static const struct partition *share_state_of(
+	const struct cluster *cl, const struct consumer_group *gr, const struct partition_log *log)
+{
+	const struct topic *tp = cluster_topic_find(cl, log->topic);
+	SCOPED_STRBUF(key);
+
+	if (gr->type != GROUP_SHARE || !tp || !tp->topic_id)
+		return NULL;
+	strbuf_printf(&key, "%s:%s:%d", gr->name, tp->topic_id, log->partition);
+	return coordinating_partition(cluster_topic_find(cl, SHARE_STATE_TOPIC), key.s);
+}
+
+bool group_lacks_share_state(const struct cluster *cl, const struct consumer_group *gr)
+{
+	const struct topic *state = NULL;
+
+	if (gr->type == GROUP_SHARE)
+		state = cluster_topic_find(cl, SHARE_STATE_TOPIC);
+	size_t n_offline = state ? topic_count(&state->counts, PT_OFFLINE) : 0;
+
+	if (n_offline == 0)
+		return false;
+	if (n_offline == state->n_parts)
+		return true;
+	for (size_t i = 0; i < gr->n_parts; i++)
+		if (has_flag(share_state_of(cl, gr, gr->parts[i].log), PT_OFFLINE))
+			return true;
+	return false;
+}
+
 bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr)
 {
-	return has_flag(group_home(cl, gr->name), PT_OFFLINE | PT_NO_LEADER);
+	return has_flag(group_home(cl, gr->name), PT_OFFLINE | PT_NO_LEADER) ||
+		group_lacks_share_state(cl, gr);
 }
 
 /* Without a fetch, one offset before the transaction counts as the marker of an earlier one. */
@@ -131,6 +164,9 @@ bool group_awaits_broker(const struct cluster *cl, const struct consumer_group *
 		return false;
 	if (misses_replica(group_home(cl, gr->name), broker))
 		return true;
+	for (size_t i = 0; gr->type == GROUP_SHARE && i < gr->n_parts; i++)
+		if (misses_replica(share_state_of(cl, gr, gr->parts[i].log), broker))
+			return true;
 	for (size_t i = 0; gr->is_current && i < gr->n_parts; i++) {
 		const struct partition_log *log = gr->parts[i].log;
 

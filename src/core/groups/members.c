@@ -222,8 +222,10 @@ void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct re
 {
 	struct finder fi = { .tr = tr, .gr = gr, .n_sorted = gr->n_parts };
 
-	for (size_t i = 0; i < gr->n_parts; i++)
+	for (size_t i = 0; i < gr->n_parts; i++) {
 		gr->parts[i].incoming = gr->parts[i].reported_lag = -1;
+		gr->parts[i].has_share_state = false;
+	}
 	map_free(&gr->metadata, map_free_block);
 	if (gr->cap_parts < from->offsets.n) {
 		gr->cap_parts = from->offsets.n;
@@ -232,10 +234,13 @@ void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct re
 	for (uint32_t i = 0; i < from->offsets.n; i++) {
 		const struct reported_offset *one = &from->offsets.v[i];
 
-		if (one->error != 0 || one->offset < 0)
+		if (one->error != 0 || (one->offset < 0 && gr->type != GROUP_SHARE))
 			continue;
 		struct group_partition *pa = finder_need(&fi, one);
 
+		pa->has_share_state = gr->type == GROUP_SHARE;
+		if (one->offset < 0)
+			continue;
 		pa->incoming = one->offset;
 		if (one->metadata)
 			keep_metadata(gr, pa, one->metadata);
@@ -293,7 +298,7 @@ void group_add_unclaimed(const struct cluster *cl, struct consumer_group *gr)
 	struct finder fi = { .tr = cl->traffic, .gr = gr, .n_sorted = gr->n_parts };
 
 	for (size_t i = 0; i < gr->n_parts; i++)
-		gr->parts[i].is_of_read_topic = false;
+		gr->parts[i].is_of_read_topic = gr->parts[i].has_share_state;
 	/* A simple group reads only what it commits. */
 	if (gr->type == GROUP_SIMPLE)
 		return;

@@ -114,7 +114,8 @@ static void query_groups(struct next_step *ns, size_t limit)
 			step_add(ns, subject);
 			subject.kind =
 				gr->type == GROUP_SHARE ? TRAFFIC_SHARE_OFFSETS : TRAFFIC_COMMITS;
-			step_add(ns, subject);
+			if (!group_lacks_share_state(ns->cl, gr))
+				step_add(ns, subject);
 			left--;
 		}
 	}

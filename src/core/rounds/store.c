@@ -34,9 +34,12 @@ struct traffic *traffic_new(void)
 
 static void forget_brokers(struct traffic *tr)
 {
-	while (tr->n_brokers > 0)
-		mem_free(&tr->brokers[--tr->n_brokers].failure);
+	for (size_t i = 0; i < tr->n_brokers; i++) {
+		mem_free(&tr->brokers[i].failure);
+		mem_free(&tr->brokers[i].share_failure);
+	}
 	mem_free(&tr->brokers);
+	tr->n_brokers = 0;
 }
 
 static void publish_surveys(struct traffic *tr)
@@ -306,8 +309,12 @@ static const char *failure_of(
 			? out
 			: error_text(ERROR_NOT_COORDINATOR, out);
 	}
+	if (group_lacks_share_state(cl, gr))
+		return SHARE_STATE_TOPIC " is offline";
 	if (gr->error != 0)
 		return error_text(gr->error, out);
+	if (gr->type == GROUP_SHARE && br && br->share_failure)
+		return br->share_failure;
 	if (!br || !br->failure)
 		return gr->described == cl->traffic->round || gr->fetched == cl->traffic->round
 			? error_text(ERROR_NO_GROUP, out)
@@ -463,7 +470,9 @@ static void end_round(struct cluster *cl, wall_ms now)
 	for (size_t i = 0; i < tr->n_groups; i++) {
 		struct consumer_group *gr = tr->groups[i];
 
-		gr->is_current = gr->described == tr->round && gr->fetched == tr->round;
+		/* Kafka can report an offline state as "no offset", without an error. */
+		gr->is_current = gr->described == tr->round && gr->fetched == tr->round &&
+			!group_lacks_share_state(cl, gr);
 		replace_text(&gr->failure, gr->is_current ? NULL : failure_of(cl, gr, text));
 		if (gr->is_current) {
 			group_publish(cl, gr, now);
@@ -542,6 +551,15 @@ static void fail_search(const struct cluster *cl, const struct event *ev)
 {
 	if (ev->know == KNOW_ABSENT && cluster_has_tiering(cl))
 		broker_need(cl->traffic, ev->id)->has_slow_search = true;
+	else
+		fail_broker(cl, ev);
+}
+
+/* The broker passes this request on, so a missing answer says nothing about its other groups. */
+static void fail_share_offsets(const struct cluster *cl, const struct event *ev)
+{
+	if (ev->know == KNOW_ABSENT)
+		replace_text(&broker_need(cl->traffic, ev->id)->share_failure, ev->why);
 	else
 		fail_broker(cl, ev);
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * With tiered storage, sends searches by time on a second connection to each broker. On the link, a
- * search that waits for remote storage would block the polls, so a healthy broker would look
- * silent.
+ * Sends requests that can wait for another server on a second connection to each broker: a search
+ * by time with tiered storage, and the offsets of share groups. On the link, such a request would
+ * block the polls, so a healthy broker would look silent.
  *
- * Before Kafka 4.0, such a read also occupies one of the broker's request threads. So an overdue
+ * Before Kafka 4.0, a remote read also occupies one of the broker's request threads. So an overdue
  * request stays open, and the broker gets no further one until it answers. Thread: kafka.
  */
 #ifndef IO_KAFKA_REMOTE_H

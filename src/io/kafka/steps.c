@@ -179,10 +179,10 @@ static bool goes_on_link(const struct kclient *kc, const struct traffic_subject 
 static bool is_remote(const struct kclient *kc, const struct step_lane *lane,
 	const struct traffic_subject *subject)
 {
+	const struct read_type *type = read_of_step(subject->kind)->type;
 	bool spares_link = kc->step->has_tiering || kc->step->deadline.ms != 0;
 
-	return spares_link && !lane->lacks_remote &&
-		read_of_step(subject->kind)->type->reads_remote;
+	return !lane->lacks_remote && (type->is_passed_on || (type->reads_remote && spares_link));
 }
 
 static void send_next(struct kclient *kc, struct step_lane *lane)
@@ -257,8 +257,12 @@ static void follow_remote(struct kclient *kc, struct step_lane *lane, struct kli
 		lane->sent = lane->answered;
 		lane->heard = kc->now;
 	} else if (is_late(kc, lane) || remote_is_overdue(ln)) {
+		bool is_passed_on = read_of_step(lane->answered->kind)->type->is_passed_on;
+
 		withdraw(kc, lane);
-		skip_kind(kc, lane, "a search by time has no answer");
+		skip_kind(kc, lane,
+			is_passed_on ? "no answer from the coordinator of its state"
+				     : "a search by time has no answer");
 	}
 }
 

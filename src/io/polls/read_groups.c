@@ -71,6 +71,7 @@ const struct read_type step_stable_commits = {
 
 const struct read_type step_share_offsets = {
 	.api = WIRE_SHARE_OFFSETS,
+	.is_passed_on = true,
 	.encode = wire_share_offsets_encode,
 	.decode = decode,
 };

@@ -91,6 +91,14 @@ static const char *run_step(struct call *call, enum traffic_kind kind)
 	return call->why;
 }
 
+/* The peer has only one connection, so tests/e2e/904 has the read that takes a second one. */
+static bool goes_to_peer(enum traffic_kind kind)
+{
+	const struct read_type *type = read_of_step(kind)->type;
+
+	return type->api != WIRE_APIS && !type->is_passed_on;
+}
+
 static void without_a_note_only_reads_that_need_no_zookeeper_are_sent(void **unused)
 {
 	struct call call;
@@ -98,7 +106,7 @@ static void without_a_note_only_reads_that_need_no_zookeeper_are_sent(void **unu
 	for (enum traffic_kind kind = 0; kind < TRAFFIC_KINDS; kind++) {
 		enum wire_api api = read_of_step(kind)->type->api;
 
-		if (api == WIRE_APIS)
+		if (!goes_to_peer(kind))
 			continue;
 		bool blocks =
 			api == WIRE_DESCRIBE_CONFIGS || wire_api_get(api)->effect != WIRE_READS;
@@ -115,7 +123,7 @@ static void no_read_is_sent_during_the_delay_of_a_quota(void **unused)
 	struct call call;
 
 	for (enum traffic_kind kind = 0; kind < TRAFFIC_KINDS; kind++) {
-		if (read_of_step(kind)->type->api == WIRE_APIS)
+		if (!goes_to_peer(kind))
 			continue;
 		begin(&call, read_of_step(kind)->type->api, true, one_minute);
 		run_step(&call, kind);
