@@ -144,6 +144,10 @@ while read -r topic key usual worse; do
 done <<END
 __consumer_offsets group.min.session.timeout.ms 6000 60000
 __consumer_offsets group.max.session.timeout.ms 1800000 10000
+__consumer_offsets group.coordinator.rebalance.protocols classic,consumer,streams classic
+__consumer_offsets group.share.max.size 200 10
+__consumer_offsets group.share.delivery.count.limit 5 2
+__consumer_offsets group.streams.session.timeout.ms 60000 45000
 __transaction_state transactional.id.expiration.ms 604800000 60000
 __transaction_state transaction.max.timeout.ms 900000 1000
 __consumer_offsets offsets.retention.minutes 10080 1
@@ -151,6 +155,9 @@ END
 is '... but not for other topics' "$(checked plan --topic 'pairs,__transaction_state' --demote 1)" "$quiet"
 ok '... and an election warns too' \
     grep -q 'offsets.retention.minutes=1, unlike.*deletes the offsets' <(alone elect --topic __consumer_offsets 2>&1)
+defaults_of 1 group.coordinator.rebalance.protocols=consumer,classic,share
+defaults_of 2 group.coordinator.rebalance.protocols=classic,consumer,streams
+is 'a coordinator with more protocols is no warning' "$(checked plan --topic __consumer_offsets --demote 1)" "$quiet"
 given '{topics: {__consumer_offsets: null, __transaction_state: null}}'
 defaults_of 1
 

@@ -5,12 +5,17 @@
 
 #include "core/cluster/cluster.h"
 
-/* A set of settings is a uint32_t with these bits. */
 enum default_id {
 #define DEFAULT(id, ...) DEFAULT_##id,
 #include "core/configs/defaults.def"
 	DEFAULTS
 };
+
+/* A set of settings has these bits. */
+static inline uint64_t default_bit(enum default_id id)
+{
+	return UINT64_C(1) << id;
+}
 
 /* The bits in a value of DEFAULT_CLEANUP_POLICY. */
 enum { CLEANUP_DELETES = 1, CLEANUP_COMPACTS = 2 };
@@ -44,7 +49,7 @@ struct newcomer newcomer_of(const struct broker_defaults *all, const struct topi
 /* The newcomer or the source, if its settings are unknown. Else BROKER_NONE. */
 int32_t newcomer_unknown_broker(const struct newcomer *nc);
 /* The settings that are worse on the newcomer. An unknown topic config counts as empty. */
-uint32_t newcomer_differences(const struct newcomer *nc);
+uint64_t newcomer_differences(const struct newcomer *nc);
 /*
  * Advances *at, from 0, to the next listener that the newcomer lacks, although the source and most
  * brokers have it. Returns its name in capitals, or NULL.

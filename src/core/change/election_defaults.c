@@ -80,18 +80,18 @@ void election_check_harms(struct check *ck, const struct broker_defaults *defaul
 /* ---- other differences ---- */
 
 /* The settings that differ, without those that a harm names. */
-static uint32_t other_differences(const struct newcomer *nc, struct arena *ar)
+static uint64_t other_differences(const struct newcomer *nc, struct arena *ar)
 {
-	uint32_t differences = newcomer_differences(nc);
+	uint64_t differences = newcomer_differences(nc);
 
 	if (differences == 0)
 		return 0;
 	enum default_id cause = newcomer_loss_of(nc).setting;
 
 	if (cause != DEFAULTS)
-		differences &= ~(1u << cause);
+		differences &= ~default_bit(cause);
 	for (const struct leader_outage *it = outages_of(nc, ar); it; it = it->next)
-		differences &= ~(1u << it->setting);
+		differences &= ~default_bit(it->setting);
 	return differences;
 }
 
@@ -104,10 +104,10 @@ void election_check_differences(struct check *ck, const struct broker_defaults *
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
 		if (!find_newcomer(ck->cl, defaults, &ck->cm->items[i], &nc))
 			continue;
-		uint32_t differences = other_differences(&nc, ck->out.text);
+		uint64_t differences = other_differences(&nc, ck->out.text);
 
 		for (enum default_id id = 0; id < DEFAULTS; id++)
-			if (differences & 1u << id)
+			if (differences & default_bit(id))
 				count(&by_setting[id], &nc);
 		if (!unchecked)
 			unchecked = newcomer_unchecked_text(&nc, ck->out.text);

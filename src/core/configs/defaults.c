@@ -22,7 +22,9 @@ enum value_type {
 	TYPE_WORD,
 	TYPE_POLICY,
 	TYPE_FORMAT,
-	TYPE_LISTENERS /* a bit for each name; a value is lower if it lacks a bit */
+	/* These have a bit for each name. A value is lower if it lacks a bit. */
+	TYPE_PROTOCOLS,
+	TYPE_LISTENERS
 };
 
 static const struct default_rule {
@@ -45,7 +47,7 @@ static const struct default_rule {
 #include "core/configs/defaults.def"
 };
 
-_Static_assert(DEFAULTS <= 32, "a set of settings has 32 bits");
+_Static_assert(DEFAULTS < 64, "a set has a bit for each setting, and one for DEFAULTS");
 
 struct broker_values {
 	int32_t id;
@@ -57,7 +59,7 @@ struct broker_defaults {
 	struct arena *ar;
 	struct broker_values *brokers; /* those with known settings, by id */
 	size_t n_brokers;
-	uint32_t differing;
+	uint64_t differing;
 	const char *listeners[LISTENERS_MAX];
 	int n_listeners;
 };
@@ -83,6 +85,18 @@ static int64_t parse_policy(const char *text)
 	return policy;
 }
 
+/* Share groups depend on a feature of the cluster, whatever this list says. */
+static int64_t parse_protocols(const char *text)
+{
+	static const char *const names[] = { "classic", "consumer", "streams" };
+	int64_t bits = 0;
+
+	for (size_t i = 0; i < array_length(names); i++)
+		if (config_has_word(text, names[i]))
+			bits |= INT64_C(1) << i;
+	return bits;
+}
+
 static int64_t parse_value(enum value_type type, const char *text)
 {
 	if (!text)
@@ -96,6 +110,8 @@ static int64_t parse_value(enum value_type type, const char *text)
 		return parse_policy(text);
 	case TYPE_FORMAT:
 		return parse_format(text);
+	case TYPE_PROTOCOLS:
+		return parse_protocols(text);
 	default:
 		return retention_limit(text, 1);
 	}
@@ -162,7 +178,7 @@ static void add_broker(struct broker_defaults *all, const struct broker *br)
 	for (enum default_id id = 0; id < DEFAULTS; id++) {
 		own->values[id] = read_value(all, br, &rules[id]);
 		if (own->values[id] != all->brokers[0].values[id])
-			all->differing |= 1u << id;
+			all->differing |= default_bit(id);
 	}
 }
 
@@ -296,7 +312,7 @@ static bool is_worse(const struct default_rule *rule, int64_t today, int64_t the
 {
 	if (today == then || today < 0 || then < 0)
 		return false;
-	if (rule->type == TYPE_LISTENERS)
+	if (rule->type == TYPE_LISTENERS || rule->type == TYPE_PROTOCOLS)
 		return (today & ~then) != 0;
 	if (rule->harm == HARM_LOWER)
 		return then < today;
@@ -330,19 +346,19 @@ static bool applies(const struct newcomer *nc, enum default_id id)
 		default_in_force(nc->defaults, nc->tp, nc->broker, DEFAULT_CLEANUP_POLICY));
 }
 
-uint32_t newcomer_differences(const struct newcomer *nc)
+uint64_t newcomer_differences(const struct newcomer *nc)
 {
 	if (!defaults_differ(nc->defaults))
 		return 0;
 	const int64_t *today = values_of(nc->defaults, nc->source);
 	const int64_t *then = values_of(nc->defaults, nc->broker);
-	uint32_t found = 0;
+	uint64_t found = 0;
 
 	if (!today || !then)
 		return 0;
 	for (enum default_id id = 0; id < DEFAULTS; id++)
 		if (is_worse(&rules[id], today[id], then[id]) && applies(nc, id))
-			found |= 1u << id;
+			found |= default_bit(id);
 	return found;
 }
 
@@ -519,7 +535,7 @@ const char *defaults_keeping_overrides(
 	if (policy.least != policy.most)
 		return NULL;
 	for (enum default_id id = DEFAULT_CLEANUP_POLICY; id <= DEFAULT_COMPACTION_LAG; id++) {
-		bool can_change = (all->differing & 1u << id) && !override_of(tp, id);
+		bool can_change = (all->differing & default_bit(id)) && !override_of(tp, id);
 
 		if (!can_change || !suits_policy(&rules[id], policy.most))
 			continue;

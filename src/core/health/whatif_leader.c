@@ -298,14 +298,15 @@ void survey_next_leader(struct stop_survey *su, const struct topic *tp, const st
 	check_broker_facts(su, pt->leader);
 	check_broker_facts(su, nc.broker);
 	enum default_id explained = survey_records(su, &nc, base);
-	uint32_t differences = newcomer_differences(&nc);
+	uint64_t differences = newcomer_differences(&nc);
 
 	if (survey_listeners(su, &nc, *base))
-		differences &= ~(1u << DEFAULT_LISTENERS);
+		differences &= ~default_bit(DEFAULT_LISTENERS);
 	else
 		survey_omitted_leader(su, tp, pt, *base);
 	for (enum default_id id = 0; differences && id < DEFAULTS; id++)
-		if ((differences & 1u << id) && id != explained && su->differences[id].n++ == 0)
+		if ((differences & default_bit(id)) && id != explained &&
+			su->differences[id].n++ == 0)
 			su->differences[id].first = nc;
 }
 

@@ -71,16 +71,17 @@ struct leader_outage *leader_outages_of(
 	const struct newcomer *nc, const int32_t *replicas, size_t n, struct arena *ar)
 {
 	struct leader_outage *list = NULL;
-	uint32_t differences = nc->is_source_guessed ? 0 : newcomer_differences(nc);
+	uint64_t differences = nc->is_source_guessed ? 0 : newcomer_differences(nc);
 	bool knows_overrides = fact_is_known(&nc->tp->config_fact);
 
-	if (differences & 1u << DEFAULT_LISTENERS)
+	if (differences & default_bit(DEFAULT_LISTENERS))
 		add_listeners(&list, nc, ar);
-	if ((differences & 1u << DEFAULT_MIN_ISR) && knows_overrides &&
+	if ((differences & default_bit(DEFAULT_MIN_ISR)) && knows_overrides &&
 		falls_under_min_isr(nc, replicas, n))
 		add_setting(&list, nc, DEFAULT_MIN_ISR,
 			"stops producers with acks=all, because fewer replicas are in sync", ar);
-	if ((differences & 1u << DEFAULT_REMOTE_STORAGE) && topic_has_remote_data(nc->cl, nc->tp))
+	if ((differences & default_bit(DEFAULT_REMOTE_STORAGE)) &&
+		topic_has_remote_data(nc->cl, nc->tp))
 		add_setting(&list, nc, DEFAULT_REMOTE_STORAGE,
 			"stops the consumers of the records in remote storage", ar);
 	if (!nc->is_added &&

@@ -15,7 +15,7 @@ enum { SIZE_TOLERANCE_PERCENT = 1 };
 
 /* What the settings and the sizes show, before any offset is known. */
 struct risk {
-	uint32_t differences;
+	uint64_t differences;
 	struct retention_limits today;
 	struct retention_limits lowered; /* no limit where the newcomer keeps as much */
 	bool lowers_retention, starts_compaction, hastens_compaction, may_be_short;
@@ -77,7 +77,7 @@ static struct risk risk_of(const struct newcomer *nc)
 	risk.lowers_retention = risk.lowered.ms != NEVER_MS || risk.lowered.bytes != NEVER_MS;
 	risk.starts_compaction = has_policy(nc, nc->broker, CLEANUP_COMPACTS) &&
 		!has_policy(nc, nc->source, CLEANUP_COMPACTS);
-	risk.hastens_compaction = risk.differences & 1u << DEFAULT_COMPACTION_LAG;
+	risk.hastens_compaction = risk.differences & default_bit(DEFAULT_COMPACTION_LAG);
 	/* Compaction and uploads make the sizes of healthy replicas differ. */
 	risk.may_be_short = is_smaller && risk.today.ms >= 0 &&
 		size_on(nc, nc->broker) < risk.today.bytes &&

@@ -60,18 +60,18 @@ static const struct leader_outage *outages_of(
 }
 
 /* The settings that get a warning: those that no error of this entry explains. */
-static uint32_t other_differences(
+static uint64_t other_differences(
 	const struct entry_diff *df, const struct newcomer *nc, const struct newcomer_loss *loss)
 {
-	uint32_t differences = newcomer_differences(nc);
+	uint64_t differences = newcomer_differences(nc);
 
 	if (is_loss(df, loss) && loss->setting != DEFAULTS)
-		differences &= ~(1u << loss->setting);
+		differences &= ~default_bit(loss->setting);
 	if (is_too_short(df))
-		differences &= ~(1u << DEFAULT_MIN_ISR);
+		differences &= ~default_bit(DEFAULT_MIN_ISR);
 	for (const struct leader_outage *it = outages_of(df, nc); it; it = it->next)
 		if (it->setting != DEFAULTS)
-			differences &= ~(1u << it->setting);
+			differences &= ~default_bit(it->setting);
 	return differences;
 }
 
@@ -153,7 +153,7 @@ static bool report_difference(struct report *rp, const struct entry_diff *df, en
 	struct newcomer nc;
 
 	for (size_t i = 0; i < df->entry->n_replicas; i++) {
-		if (!find_newcomer(df, i, &nc) || !(newcomer_differences(&nc) & 1u << id))
+		if (!find_newcomer(df, i, &nc) || !(newcomer_differences(&nc) & default_bit(id)))
 			continue;
 		report_text(rp, nc.broker, NULL, "%s",
 			newcomer_warning_text(&nc, id, df->ck->by_difference[id], rp->ar));
@@ -169,7 +169,7 @@ static void check_difference(struct report *rp, const struct plan_check *ck, enu
 	if (ck->by_difference[id] == 0 || !report_found(rp, KIND_BROKERS_DIFFER))
 		return;
 	for (size_t at = 0; at < ck->n_rows; at++) {
-		if (!(ck->rows[at]->differences & 1u << id))
+		if (!(ck->rows[at]->differences & default_bit(id)))
 			continue;
 		diff_init(&df, ck, &ck->plan->v[at]);
 		if (report_difference(rp, &df, id))

@@ -76,7 +76,7 @@ struct check_row {
 	int32_t leader_now, leader_then; /* preferred; set if n_target is */
 	int32_t actual_now, actual_then; /* the actual leaders */
 	int64_t writes;                  /* bytes per second; 0: none or unknown */
-	uint32_t differences;            /* the brokers' defaults that get a warning */
+	uint64_t differences;            /* the brokers' defaults that get a warning */
 	uint32_t marks;
 	uint8_t change;
 	uint8_t harms, unaccepted; /* a bit for each enum harm */

@@ -184,7 +184,7 @@ struct broker_memo {
 	bool was_up, was_reachable; /* since the gates were set */
 	bool is_noted_down;
 	mono_ms away_at;            /* the last step in which it may have been restarting */
-	uint32_t noted_differences; /* a bit for each default that the transcript has named */
+	uint64_t noted_differences; /* a bit for each default that the transcript has named */
 	int64_t arrived;            /* bytes that its last report may lack */
 	mono_ms arrived_at;
 	int64_t future_bytes; /* of all moves between its log dirs, at future_asked */

@@ -200,14 +200,14 @@ static bool is_certain(struct driver *dr, struct task *task, const struct outloo
 /* ---- before, during and after the copy ---- */
 
 /* One warning for each broker and setting. */
-static void note_differences(struct driver *dr, const struct newcomer *nc, uint32_t differences)
+static void note_differences(struct driver *dr, const struct newcomer *nc, uint64_t differences)
 {
 	struct broker_memo *memo = drive_broker(dr, nc->broker);
-	uint32_t fresh = differences & ~memo->noted_differences;
+	uint64_t fresh = differences & ~memo->noted_differences;
 
 	memo->noted_differences |= fresh;
 	for (enum default_id id = 0; id < DEFAULTS; id++)
-		if (fresh & 1u << id)
+		if (fresh & default_bit(id))
 			run_note(dr->run, dr->wall, SEVERITY_WARNING, "%s",
 				newcomer_warning_text(nc, id, 1, dr->scratch));
 }
