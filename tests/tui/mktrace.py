@@ -493,6 +493,7 @@ def unwell(folder):
     tr.at(10).absent("/admin/reassign_partitions")
     tr.conn("up", readonly=True)
     tr.at(20).conn("up")
+    tr.node("/controller", {"version": 2, "brokerid": 3000, "timestamp": str(START), "kraftControllerEpoch": 2})
     tr.node("/migration", {"version": 0, "initial_kraft_controller_id": 3000, "kraft_controller_id": 3000,
                            "kraft_controller_epoch": 2, "kraft_metadata_offset": 1, "kraft_metadata_epoch": 2,
                            "last_update_time_ms": START})

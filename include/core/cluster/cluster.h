@@ -237,7 +237,8 @@ struct zookeeper_facts {
 	size_t n_config_changes; /* children of /config/changes */
 	struct fact feature_fact; struct zk_feature feature; char *feature_why;
 	wall_ms epoch_rises[EPOCH_RISES]; /* when the controller epoch was written, newest first, as far as each was seen; {0} none */
-	struct fact migration_fact; char *migration_why;
+	struct fact migration_fact; struct zk_migration migration; char *migration_why;
+	wall_ms migration_written;    /* mtime of /migration; {0} unknown */
 	struct fact reassign_fact; struct zk_reassign reassign; char *reassign_why;
 	char *election_bad;          /* what is wrong with /admin/preferred_replica_election, so that no controller can start; NULL: nothing */
 	wall_ms reassign_changed;    /* mtime of /admin/reassign_partitions; {0} unknown or none */
@@ -481,8 +482,10 @@ enum know cluster_auto_creates(const struct cluster *cl);
  */
 mono_ms cluster_quiet_from(const struct cluster *cl);
 
-/* A KRaft controller owns the cluster: /controller persistent or kraftControllerEpoch > 0, or /migration there. */
+/* A KRaft controller owns the cluster. /migration exists before and after that, so it counts only if /controller is unknown. */
 bool cluster_in_migration(const struct cluster *cl);
+/* /migration shows that a KRaft controller has copied the metadata, now or before a rollback. */
+bool cluster_migration_has_begun(const struct cluster *cl);
 /* A KRaft controller has taken over, and no broker is registered in ZooKeeper any more. */
 bool cluster_has_left_zookeeper(const struct cluster *cl);
 

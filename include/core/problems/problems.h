@@ -50,6 +50,7 @@ enum problem_kind {
 	PROBLEM_CLOCK,                /* this host's clock differs from ZooKeeper's */
 	PROBLEM_FOREIGN_BROKERS,      /* the brokers asked are of another cluster */
 	PROBLEM_CONTROLLER_DIFFERS,   /* brokers' metadata names another controller than /controller */
+	PROBLEM_MIGRATION_LEFT,       /* /migration is left from a rollback: the next migration copies nothing */
 	PROBLEM_NEW_ID,               /* a broker that is down came back under another id */
 	PROBLEM_FLAPPING,             /* a replica keeps leaving its ISR */
 	PROBLEM_ZOMBIE_REASSIGNMENT,  /* ZooKeeper has adding or removing replicas that the controller doesn't list (API 46), or the other way */

@@ -137,6 +137,7 @@ bool zk_feature_decode(const char *data, size_t n, struct zk_feature *out, struc
 struct zk_migration {
 	int32_t kraft_controller_id;
 	int32_t kraft_controller_epoch;
+	int64_t kraft_offset; /* -1: the controller waits for the brokers, and has copied nothing */
 };
 bool zk_migration_decode(const char *data, size_t n, struct zk_migration *out, struct err *err) __attribute__((warn_unused_result));
 

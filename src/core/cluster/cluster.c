@@ -532,8 +532,14 @@ bool cluster_has_left_zookeeper(const struct cluster *cl)
 
 bool cluster_in_migration(const struct cluster *cl)
 {
-	if (cl->zk.migration_fact.know == KNOW_PRESENT || cl->zk.migration_fact.know == KNOW_UNREADABLE)
-		return true;
-	return cl->controller_fact.know == KNOW_PRESENT &&
-		(cl->zk.controller_persistent || cl->controller.kraft_epoch > 0);
+	if (cl->controller_fact.know == KNOW_PRESENT)
+		return cl->zk.controller_persistent || cl->controller.kraft_epoch > 0;
+	if (cl->controller_fact.know == KNOW_ABSENT)
+		return false;
+	return cl->zk.migration_fact.know == KNOW_UNREADABLE || cluster_migration_has_begun(cl);
+}
+
+bool cluster_migration_has_begun(const struct cluster *cl)
+{
+	return cl->zk.migration_fact.know == KNOW_PRESENT && cl->zk.migration.kraft_offset >= 0;
 }

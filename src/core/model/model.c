@@ -375,7 +375,10 @@ static void on_feature(struct model *md, struct event *ev)
 
 static void on_migration(struct model *md, struct event *ev)
 {
-	take_fact(md, ev, &md->cl.zk.migration_fact, &md->cl.zk.migration_why);
+	if (!take_fact(md, ev, &md->cl.zk.migration_fact, &md->cl.zk.migration_why))
+		return;
+	md->cl.zk.migration = ev->u.migration;
+	md->cl.zk.migration_written = ev->stat.mtime;
 }
 
 static void on_traffic(struct model *md, struct event *ev)

@@ -71,12 +71,9 @@ static void add_topic(
 	}
 }
 
-/* After a rollback, /migration stays, so only /controller shows who the controller is. */
 static bool broker_is_controller(const struct cluster *cl)
 {
-	bool is_migrating = cl->zk.controller_persistent || cl->controller.kraft_epoch > 0;
-
-	return cl->controller_fact.know == KNOW_PRESENT && !is_migrating;
+	return cl->controller_fact.know == KNOW_PRESENT && !cluster_in_migration(cl);
 }
 
 /* How long before our reading of /controller_epoch the node was written. Negative: after it. */

@@ -8,6 +8,17 @@
 
 /* ---- the cluster ------------------------------------------------------------------------------- */
 
+/* At the start of a migration, kafops can read the new /migration while it still has the old /controller. */
+static void scan_migration(const struct problem_scan *scan)
+{
+	const struct cluster *cl = scan->cl;
+	bool is_controller_newer = cl->controller_fact.know == KNOW_PRESENT && cl->zk.controller_since.ms >= cl->zk.migration_written.ms;
+
+	if (cluster_migration_has_begun(cl) && !cluster_in_migration(cl) && is_controller_newer)
+		problems_see(scan->tr, &SIGHTING(PROBLEM_MIGRATION_LEFT, .place = "/migration"),
+			"Broker %d is the controller, but /migration says that a KRaft controller has copied the metadata.", cl->controller.broker);
+}
+
 void scan_cluster(const struct problem_scan *scan)
 {
 	const struct cluster *cl = scan->cl;
@@ -20,6 +31,7 @@ void scan_cluster(const struct problem_scan *scan)
 			"ZooKeeper has cluster %s, but the brokers that answer belong to cluster %s.", cl->cluster_id, cl->foreign_id);
 	scan_next_election(scan);
 	scan_controller(scan);
+	scan_migration(scan);
 }
 
 /* ---- topics ------------------------------------------------------------------------------------ */

@@ -212,6 +212,14 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			.command = "{zk-shell} get /cluster/id",
 		},
 	},
+	[PROBLEM_MIGRATION_LEFT] = {
+		.name = "/migration is left from a rollback", .names = "/migration is left from a rollback", .group = GROUP_CLUSTER,
+		.advice = {
+			"The cluster works. But the next migration would take its metadata for copied, and drop the topics that are newer than the rollback.",
+			"Check that the KRaft controllers of the last migration are stopped. Then delete the node. For the next migration, format new controllers.",
+			.command = "{zk-shell} delete /migration",
+		},
+	},
 	[PROBLEM_CONTROLLER_DIFFERS] = {
 		.name = "another controller in metadata", .names = "another controller in metadata", .group = GROUP_CLUSTER, .hold = 15 * SECOND,
 		.answers = 3, .by_controller = true,

@@ -459,7 +459,8 @@ bool zk_migration_decode(const char *data, size_t n, struct zk_migration *out, s
 	int32_t version;
 	bool ok = obj && need_version(obj, 0, 0, &version, err) &&
 		  zkread_need_int32(obj, "kraft_controller_id", &mg.kraft_controller_id, err) &&
-		  zkread_need_int32(obj, "kraft_controller_epoch", &mg.kraft_controller_epoch, err);
+		  zkread_need_int32(obj, "kraft_controller_epoch", &mg.kraft_controller_epoch, err) &&
+		  json_need_i64(obj, "kraft_metadata_offset", -1, INT64_MAX, &mg.kraft_offset, err);
 
 	json_decref(obj);
 	if (ok)

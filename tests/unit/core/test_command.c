@@ -398,14 +398,14 @@ static void deletion_disabled_on_the_controller_is_an_error_elsewhere_a_warning(
 static void a_migration_forbids_znodes_and_warns_of_the_rest(void **state)
 {
 	struct world *w = world_new(&command_delete_topics), *z = world_new(&command_mark_topics), *m = world_new(&command_move_controller);
-	static const char node[] = "{\"version\":0,\"kraft_controller_id\":3000,\"kraft_controller_epoch\":1,\"kraft_metadata_offset\":1,\"kraft_metadata_epoch\":1}";
+	static const char node[] = "{\"version\":2,\"brokerid\":3000,\"timestamp\":\"1\",\"kraftControllerEpoch\":1}";
 
 	(void)state;
 	choose(w, "orders", true);
 	choose(z, "orders", true);
-	fixture_znode(w->fx, "/migration", node);
-	fixture_znode(z->fx, "/migration", node);
-	fixture_znode(m->fx, "/migration", node);
+	fixture_znode(w->fx, "/controller", node);
+	fixture_znode(z->fx, "/controller", node);
+	fixture_znode(m->fx, "/controller", node);
 	found(w, SEVERITY_WARNING, "migration", NULL);
 	found(z, SEVERITY_ERROR, "migration", NULL);
 	found(m, SEVERITY_ERROR, "migration", NULL);

@@ -448,8 +448,7 @@ static void in_a_migration_no_controllers_state_is_told(void **state)
 {
 	struct stage *st = passed_without_3();
 
-	fixture_znode(st->fx, "/migration",
-		"{\"version\":0,\"kraft_metadata_offset\":1,\"kraft_controller_id\":9,\"kraft_metadata_epoch\":1,\"kraft_controller_epoch\":1}");
+	fixture_znode(st->fx, "/controller", "{\"version\":2,\"brokerid\":3000,\"timestamp\":\"1\",\"kraftControllerEpoch\":1}");
 	stage_look(st);
 	for (size_t i = 0; i < st->de->n_replicas; i++) {
 		assert_int_equal(st->de->replicas[i].state, RSM_UNKNOWN);

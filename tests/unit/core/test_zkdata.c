@@ -197,6 +197,7 @@ static void features_and_migration_are_read(void **unused)
 	     "\"kraft_metadata_offset\":1234,\"kraft_metadata_epoch\":5}", &mg);
 	assert_int_equal(mg.kraft_controller_id, 3000);
 	assert_int_equal(mg.kraft_controller_epoch, 5);
+	assert_int_equal(mg.kraft_offset, 1234);
 }
 
 static void settings_are_sorted_and_found(void **unused)

@@ -845,9 +845,9 @@ static void a_migration_is_said_at_the_controller(void **state)
 	struct over ov = over_new();
 
 	fixture_load_text(ov.fx, healthy);
-	fixture_znode(ov.fx, "/migration", "{\"version\":0,\"kraft_controller_id\":3000,\"kraft_controller_epoch\":2,\"kraft_metadata_offset\":1,\"kraft_metadata_epoch\":2,\"last_update_time_ms\":1}");
+	fixture_znode(ov.fx, "/controller", "{\"version\":2,\"brokerid\":3000,\"timestamp\":\"1\",\"kraftControllerEpoch\":1}");
 	look(&ov, "");
-	assert_line(&ov, "controller", "1", "a KRaft controller: the cluster is migrating to KRaft");
+	assert_line(&ov, "controller", "3000", "a KRaft controller: the cluster is migrating to KRaft");
 	over_free(&ov);
 }
 
