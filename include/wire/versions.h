@@ -38,5 +38,7 @@ bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena 
 int wire_versions_least_kafka(const struct wire_versions *vs);
 /* A broker with these APIs runs in KRaft mode. */
 bool wire_versions_are_kraft(const struct wire_versions *vs);
+/* The server has requests of Kafka 4 without its quorum, so it isn't Apache Kafka. */
+bool wire_versions_are_foreign(const struct wire_versions *vs);
 
 #endif

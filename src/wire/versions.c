@@ -82,6 +82,23 @@ int wire_versions_least_kafka(const struct wire_versions *vs)
 	return 0;
 }
 
+bool wire_versions_are_foreign(const struct wire_versions *vs)
+{
+	static const struct {
+		int16_t key, version;
+	} of_kafka_4[] = {
+		{ 0, 12 }, /* Produce, KIP-890 */
+		{ 2, 10 }, /* ListOffsets, KIP-1075 */
+		{ 3, 13 }, /* Metadata, KIP-1102 */
+	};
+
+	for (size_t f = 0; f < sizeof(of_kafka_4) / sizeof(*of_kafka_4); f++)
+		for (uint32_t i = 0; i < vs->n; i++)
+			if (vs->v[i].key == of_kafka_4[f].key && vs->v[i].max >= of_kafka_4[f].version)
+				return !wire_versions_are_kraft(vs);
+	return false;
+}
+
 /* By "listeners" in the schemas: only "zkBroker" takes LeaderAndIsr, and it lacks DescribeQuorum. */
 bool wire_versions_are_kraft(const struct wire_versions *vs)
 {

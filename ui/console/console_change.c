@@ -206,7 +206,7 @@ const char *console_znode_obstacle(const struct console *co)
 		return "z works only when Kafka can't delete the topic on request.";
 	if (kafka->hides_zookeeper)
 		return "z writes to ZooKeeper, so it needs --zookeeper.";
-	return "z writes to ZooKeeper, so it doesn't work in KRaft mode.";
+	return "z writes to ZooKeeper, which this cluster doesn't use.";
 }
 
 const char *console_go_on_obstacle(const struct console *co)

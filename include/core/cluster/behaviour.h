@@ -25,6 +25,7 @@ struct behaviour {
 	bool hides_topics; /* a topic that isn't listed may still exist */
 	bool hides_queues; /* the controller has queues, as of deletions, that kafops can't read */
 	bool hides_zookeeper; /* Kafka depends on a ZooKeeper that kafops doesn't see */
+	bool may_lack_isr;    /* a server that isn't Apache Kafka may call any replica in sync */
 
 	/* What Kafka does. */
 	bool has_quorum;       /* the controllers are a quorum, and brokers fetch its log */

@@ -253,6 +253,7 @@ enum cluster_mode { MODE_ZOOKEEPER, MODE_BROKERS, MODE_KRAFT };
 
 struct cluster {
 	enum cluster_mode mode;
+	bool is_other_server;        /* in MODE_BROKERS: it isn't Apache Kafka, so it has no ZooKeeper */
 	bool is_replayed;            /* the facts come from a recording, so nothing can be queried */
 	mono_ms now;                 /* of this turn of the loop; the age of facts counts up to here */
 	uint64_t facts_gen;          /* rises with each event, or part of one, that the model takes */

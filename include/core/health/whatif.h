@@ -34,11 +34,12 @@ enum effect_kind {
 enum stop_doubt {
 	STOP_OTHER_CLUSTER, /* than the profile expects */
 	STOP_STALE,
-	STOP_LAGGING,    /* the KRaft broker that gives Metadata is behind the controllers */
-	STOP_UNREACHED,  /* no broker answers */
-	STOP_NO_QUORUM,  /* the controllers are unknown */
-	STOP_UNKNOWN_ID, /* of no broker and no controller */
-	STOP_UNREAD,     /* a topic or a state */
+	STOP_LAGGING,      /* the KRaft broker that gives Metadata is behind the controllers */
+	STOP_UNREACHED,    /* no broker answers */
+	STOP_NO_QUORUM,    /* the controllers are unknown */
+	STOP_UNKNOWN_ID,   /* of no broker and no controller */
+	STOP_UNREAD,       /* a topic or a state */
+	STOP_OTHER_SERVER, /* than Apache Kafka. A lasting harm still makes the verdict "never" */
 	STOP_LATE_ISR,
 	STOP_NO_MIN_ISR,
 	STOP_UNPROBED, /* the brokers may have lost ZooKeeper */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` that only read: --verify, --list, --runs and --report. */
 #include "batch/open_runs.h"
+#include "core/cluster/behaviour.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "reassign.h"
@@ -97,9 +98,10 @@ int reassign_list(struct reassign *re)
 	if (gap)
 		batch_warn(re->job, "%s", gap);
 	else if (is_unknown)
-		batch_warn(re->job,
-			"The controller didn't list its reassignments. To read them from "
-			"ZooKeeper, use --zookeeper.");
+		batch_warn(re->job, "The controller didn't list its reassignments.%s",
+			behaviour_of(re->job->cl)->hides_zookeeper
+				? " To read them from ZooKeeper, use --zookeeper."
+				: "");
 	re->job->is_undecided |= is_unknown;
 	for (size_t i = 0; (mv = moves_at(re->job->world.moves, i)); i++) {
 		struct plan_entry target = { .topic = mv->topic,

@@ -181,8 +181,8 @@ struct findings command_check(const struct command *cm, const struct command_fac
 		check_error(&ck, "needs-zookeeper",
 			behaviour_of(fa->cl)->hides_zookeeper
 				? "This change writes to ZooKeeper, so it needs --zookeeper."
-				: "This change writes to ZooKeeper, so it doesn't work in KRaft "
-				  "mode.");
+				: "This change writes to ZooKeeper, which this cluster doesn't "
+				  "use.");
 	else if (check_guards(&ck))
 		cm->ops->check(&ck);
 	retitle(&ck);

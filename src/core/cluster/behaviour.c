@@ -22,8 +22,13 @@ static const struct behaviour by_mode[] = {
 		.has_dead_letters = true },
 };
 
+static const struct behaviour other_server = { "brokers", "Kafka", .is_polled = true,
+	.hides_topics = true, .hides_queues = true, .may_lack_isr = true };
+
 const struct behaviour *behaviour_of(const struct cluster *cl)
 {
+	if (cl->is_other_server && cl->mode == MODE_BROKERS)
+		return &other_server;
 	return &by_mode[cl->mode];
 }
 

@@ -559,12 +559,12 @@ static enum stop_verdict verdict_of(const struct whatif *wi)
 {
 	enum stop_verdict verdict = STOP_SAFE;
 
-	if (wi->doubt.kind < STOP_NO_CONTROLLER)
+	if (wi->doubt.kind < STOP_NO_CONTROLLER && wi->doubt.kind != STOP_OTHER_SERVER)
 		return STOP_UNKNOWN;
 	for (size_t i = 0; i < wi->n && verdict != STOP_NEVER; i++)
 		if (effect_blocks(&wi->effects[i]))
 			verdict = wi->effects[i].is_lasting ? STOP_NEVER : STOP_WAIT;
-	if (verdict == STOP_WAIT && whatif_lacks_right(wi))
+	if (verdict == STOP_WAIT && (whatif_lacks_right(wi) || wi->doubt.kind == STOP_OTHER_SERVER))
 		return STOP_UNKNOWN;
 	return verdict == STOP_SAFE && wi->doubt.kind != STOP_NO_DOUBT ? STOP_UNKNOWN : verdict;
 }
@@ -585,6 +585,9 @@ static struct whatif whatif_of(const struct stop_question *question, const struc
 	check_controller(&su);
 	if (behaviour_of(cl)->has_quorum)
 		check_kraft(&su);
+	if (behaviour_of(cl)->may_lack_isr)
+		survey_doubt(&su,
+			(struct whatif_doubt){ .kind = STOP_OTHER_SERVER, .is_lasting = true });
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up)
 			check_broker(&su, cl->brokers[i]);

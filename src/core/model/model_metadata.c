@@ -573,6 +573,7 @@ static bool take_cluster_id(const struct telling *te)
 		te->md->bits |= str_same(cl->cluster_id, says) ? 0 : CHG_CLUSTER;
 		cl->cluster_id_fact = model_fact(te->ev);
 		model_text_take(&cl->cluster_id, &copy);
+		cl->is_other_server |= kafka_keeps_dead_in_isr(cl);
 	}
 	if (cl->cluster_id != NULL && strcmp(cl->cluster_id, says) != 0) {
 		char *copy = mem_strdup(says);
@@ -765,6 +766,7 @@ void model_link(struct model *md, struct event *ev)
 	md->bits |= CHG_LINKS;
 	if (ev->u.link->is_kraft && md->cl.mode == MODE_BROKERS)
 		md->cl.mode = MODE_KRAFT;
+	md->cl.is_other_server |= ev->u.link->is_other_server;
 	if (ev->id == BROKER_NONE) {
 		take_bootstrap_link(&md->cl, ev->u.link);
 		if (ev->u.link->state != LINK_UP || ev->u.link->error[0])

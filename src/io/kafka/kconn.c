@@ -263,6 +263,11 @@ bool kconn_is_kraft(const struct kconn *kc)
 	return kc->versions && wire_versions_are_kraft(kc->versions);
 }
 
+bool kconn_is_foreign(const struct kconn *kc)
+{
+	return kc->versions && wire_versions_are_foreign(kc->versions);
+}
+
 int64_t kconn_applied_offset(const struct kconn *kc)
 {
 	return kc->versions->features_epoch;

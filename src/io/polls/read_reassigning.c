@@ -22,6 +22,10 @@ static void add_moves(struct reassigning_list *list, const struct wire_reassign_
 {
 	for (uint32_t i = 0; i < tp->n_partitions; i++) {
 		const struct wire_reassignment *from = &tp->partitions[i];
+
+		/* Kafka omits such a partition, but some compatible servers list each one. */
+		if (from->n_adding + from->n_removing == 0)
+			continue;
 		struct reassigning *move = &list->v[list->n++];
 
 		move->topic = mem_strdup(tp->name);

@@ -327,6 +327,12 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 		return (struct doubt_text){
 			arena_printf(ar, "The state of topic %s is unknown", doubt->topic), again
 		};
+	case STOP_OTHER_SERVER:
+		return (struct doubt_text){
+			"This server isn't Apache Kafka, so it may report a replica as in sync "
+			"that isn't",
+			"Check its replicas with the server's own tools."
+		};
 	case STOP_LATE_ISR:
 		return (struct doubt_text){
 			arena_printf(ar,

@@ -260,7 +260,8 @@ def reassignments(request):
     for name, topic in cluster.topics.items():
         moves = [pack("i", number) + compact_ids(part.replicas) + compact_ids(part.adding)
                  + compact_ids(part.removing) + b"\0"
-                 for number, part in topic.partitions.items() if part.adding or part.removing]
+                 for number, part in topic.partitions.items()
+                 if part.adding or part.removing or cluster.lists_all_as_moves]
         if moves and not error:
             topics.append(compact_text(name) + compact_array(moves) + b"\0")
     return pack("ihb", 0, error, 0) + compact_array(topics) + b"\0"

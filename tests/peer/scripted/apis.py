@@ -46,6 +46,7 @@ def is_intended_broker(request):
 
 # The names are those of `apis` in the state.
 BY_NAME = {
+    "produce": Api(0, None),  # it can be offered, but kafops never sends it
     "fetch": Api(1, answer_logs.fetch),
     "offsets": Api(2, answer_logs.offsets),
     "metadata": Api(3, answer_cluster.metadata, 9),

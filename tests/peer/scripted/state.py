@@ -216,6 +216,7 @@ class Cluster:
     topic_defaults: dict[str, str] = default({})
     ends_deletions: bool = True
     ends_moves: bool = True  # at once. If not, a move ends when its target leads and it is sent again
+    lists_all_as_moves: bool = False  # also the partitions with nothing to add or remove, as tansu does
     transactional_prefixes: list = default([])  # of the transactional ids that have an ACL
     batches_per_fetch: int = None
     quota_ms: int = 0  # ListGroups asks for this pause

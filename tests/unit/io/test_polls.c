@@ -217,7 +217,7 @@ static void reassignments_come_sorted(void **state)
 	}
 	event_free(&ev);
 	ev = by_hand(WIRE_LIST_REASSIGNMENTS, 0, "00000000 0000 00 02 0262 03 00000001 02 00000005 02 00000005 01 00"
-		     "00000000 01 01 01 00 00 00", &(struct err){ 0 });
+		     "00000000 02 00000005 01 02 00000005 00 00 00", &(struct err){ 0 });
 	assert_non_null(ev);
 	assert_int_equal(ev->u.reassigning.n, 2);
 	assert_string_equal(ev->u.reassigning.v[1].topic, "b");
