@@ -230,7 +230,8 @@ static void put_sizes(struct gauges *ga, const struct cluster *cl)
 	if (cluster_brokers_are_known(cl)) {
 		begin_gauge(ga, "kafops_brokers", "Brokers that are registered or have replicas.");
 		put_sample(ga, "state", "up", cluster_brokers_up(cl));
-		put_sample(ga, "state", "down", cl->n_brokers - cluster_brokers_up(cl));
+		put_sample(
+			ga, "state", "down", cluster_brokers_expected(cl) - cluster_brokers_up(cl));
 	}
 	if (cl->topics_fact.know == KNOW_PRESENT) {
 		begin_gauge(ga, "kafops_topics", "Topics that kafops can see.");

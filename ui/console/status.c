@@ -63,9 +63,9 @@ bool status_operates(const struct cluster *cl, const struct policy *po)
 
 enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX])
 {
-	size_t up = cluster_brokers_up(cl), all = cl->n_brokers, silent = 0;
+	size_t up = cluster_brokers_up(cl), all = cluster_brokers_expected(cl), silent = 0;
 
-	for (size_t i = 0; i < all; i++)
+	for (size_t i = 0; i < cl->n_brokers; i++)
 		silent += cluster_broker_is_silent(cl, cl->brokers[i]);
 	if (silent > 0 && cluster_brokers_are_known(cl)) {
 		str_printf(out, STATUS_WORD_MAX, "%zu/%zu up, %zu unreachable", up, all, silent);

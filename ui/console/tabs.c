@@ -30,7 +30,8 @@ static bool has_broker_down(const struct console *co)
 {
 	const struct cluster *cl = co->world.facts.cl;
 
-	return cluster_brokers_are_known(cl) && cluster_brokers_up(cl) < cl->n_brokers;
+	return cluster_brokers_are_known(cl) &&
+		cluster_brokers_up(cl) < cluster_brokers_expected(cl);
 }
 
 static bool has_waiting_deletion(const struct console *co)

@@ -410,6 +410,10 @@ enum know cluster_broker_accepts(const struct broker *br);
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br);
 /* False: the size names a broker or a log dir that is known not to exist. */
 bool cluster_may_use_size(const struct cluster *cl, const struct dir_size *size);
+/* The broker has stopped without replicas, and the cluster keeps no trace of it. So a new look wouldn't miss it. */
+bool cluster_broker_has_left(const struct cluster *cl, const struct broker *br);
+/* Counts the brokers that are up or down, without those that have left. */
+size_t cluster_brokers_expected(const struct cluster *cl);
 /* A broker is down, doesn't answer, or has an offline log dir. */
 bool cluster_has_failed_broker(const struct cluster *cl);
 /* The controller has just resigned although all brokers work, so another one is about to take over. */

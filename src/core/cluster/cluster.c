@@ -10,6 +10,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/cluster/unlisted.h"
 
 const struct topic *cluster_topic_find(const struct cluster *cl, const char *name)
 {
@@ -205,12 +206,32 @@ bool cluster_may_use_size(const struct cluster *cl, const struct dir_size *size)
 	return !size->path || !br->disks || disks_dir(br->disks, size->path);
 }
 
+bool cluster_broker_has_left(const struct cluster *cl, const struct broker *br)
+{
+	if (br->up || br->replicas > 0 || behaviour_of(cl)->keeps_registrations || !cluster_assignments_are_whole(cl))
+		return false;
+	if (behaviour_of(cl)->hides_topics)
+		return br->disks != NULL && unlisted_last_seen(cl, br, NULL) == 0;
+	return true;
+}
+
+size_t cluster_brokers_expected(const struct cluster *cl)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		n += !cluster_broker_has_left(cl, cl->brokers[i]);
+	return n;
+}
+
 bool cluster_has_failed_broker(const struct cluster *cl)
 {
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 		bool has_offline_dir = br->disks != NULL && disks_offline(br->disks) > 0;
 
+		if (cluster_broker_has_left(cl, br))
+			continue;
 		if (!br->up || has_offline_dir || cluster_broker_is_silent(cl, br))
 			return true;
 	}

@@ -250,6 +250,8 @@ static void add_brokers(struct health_causes *all, const struct cluster *cl)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
+		if (cluster_broker_has_left(cl, br))
+			continue;
 		if (cluster_broker_alive(cl, br->id) == KNOW_ABSENT)
 			add(all, CAUSE_BROKER_DOWN, br->id, 0);
 		else if (br->disks && disks_offline(br->disks) > 0)

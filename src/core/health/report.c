@@ -231,8 +231,9 @@ static void find_down(struct survey *su)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->lacks_listener)
 			ids_push(&running, cl->brokers[i]->id);
-	add_counted(su, HEALTH_BROKER_DOWN, cl->n_brokers - cluster_brokers_up(cl) - running.n,
-		"broker down", "brokers down");
+	add_counted(su, HEALTH_BROKER_DOWN,
+		cluster_brokers_expected(cl) - cluster_brokers_up(cl) - running.n, "broker down",
+		"brokers down");
 	if (running.n > 0)
 		add_lacking(su, HEALTH_BROKER_DOWN, &running, own_listener_text(cl, su->ar));
 	ids_fini(&running);

@@ -63,7 +63,8 @@ static void set_unreadable(const struct overview_look *lo, struct overview_line 
 static void line_brokers(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct cluster *cl = lo->cl;
-	size_t up = cluster_brokers_up(cl), down = cl->n_brokers - up, silent = 0;
+	size_t up = cluster_brokers_up(cl), all = cluster_brokers_expected(cl), down = all - up, silent = 0;
+	struct ids left = { 0 };
 
 	if (cl->broker_ids_fact.know == KNOW_UNREADABLE) {
 		set_unreadable(lo, li, "/brokers/ids", cl->broker_ids_why);
@@ -78,17 +79,26 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		strbuf_put(sb, "no broker answers");
 		return;
 	}
-	li->count = arena_printf(lo->text, "%zu/%zu", up, cl->n_brokers);
+	li->count = arena_printf(lo->text, "%zu/%zu", up, all);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		silent += cluster_broker_is_silent(cl, cl->brokers[i]);
 	if (down > 0 && silent > 0) /* otherwise the count says it */
 		strbuf_printf(sb, "%zu down, ", down);
 	if (silent > 0)
 		strbuf_printf(sb, "%zu unreachable", silent);
-	if (down > 0 || silent > 0 || cl->n_brokers == 0)
+	if (down > 0 || silent > 0 || all == 0)
 		li->count_style = li->text_style = CELL_WRONG;
 	else
 		strbuf_put(sb, "all up");
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cluster_broker_has_left(cl, cl->brokers[i]))
+			ids_push(&left, cl->brokers[i]->id);
+	if (left.n > 0 && down + silent == 0) {
+		strbuf_put(sb, all > 0 ? "; " : "");
+		brokers_put(sb, &left);
+		strbuf_put(sb, " left, without replicas");
+	}
+	ids_fini(&left);
 }
 
 static void line_controller(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -146,7 +156,7 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 	set_count(lo, li, (int64_t)cl->n_topics, cl->topics_fact.know != KNOW_UNKNOWN, CELL_NORMAL);
 	strbuf_printf(sb, "%s, %s", str_counted_so_far(lo->text, cl->n_partitions, is_whole, "partition"),
 		str_counted_so_far(lo->text, cl->n_replicas, is_whole, "replica"));
-	if (lo->dirs.n_brokers > 0 && lo->dirs.n_brokers == cl->n_brokers)
+	if (lo->dirs.n_brokers > 0 && lo->dirs.n_brokers >= cluster_brokers_expected(cl))
 		strbuf_printf(sb, ", %s%s", UNITS_BYTES(lo->dirs.size_bytes), lo->dirs.n_offline > 0 ? "?" : "");
 	put_unreadable(lo, li, sb);
 }
@@ -424,7 +434,7 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 			set_unknown(li, unknown_dirs_text(lo));
 		return;
 	}
-	set_count(lo, li, (int64_t)od->n_dirs, od->n_brokers == cl->n_brokers, CELL_NORMAL);
+	set_count(lo, li, (int64_t)od->n_dirs, od->n_brokers >= cluster_brokers_expected(cl), CELL_NORMAL);
 	if (od->n_offline > 0) {
 		strbuf_printf(sb, "%zu offline", od->n_offline);
 		li->count_style = li->text_style = CELL_WRONG;

@@ -159,11 +159,16 @@ static const char *downtime_text(const struct view *view, const struct restarts 
 	return arena_printf(view->kept, "%zu times until %s", found->n_down, to);
 }
 
-/* "all up" would leave no room at 80 columns. */
 static void append_downtime(const struct view *view, struct overview_line *line, const char *text)
 {
+	SCOPED_STRBUF(down);
+
+	/* "all up" would leave no room at 80 columns. */
 	if (line->count_style == CELL_NORMAL && view->page.width < OVERVIEW_WIDE)
 		line->text = "";
+	/* Otherwise the past outage would seem to explain the red count. */
+	if (!*line->text && brokers_put_down(&down, view->cl, view->now, 0))
+		line->text = strbuf_to_arena(&down, view->kept);
 	append(view, &line->text, text);
 }
 

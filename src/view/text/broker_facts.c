@@ -146,7 +146,7 @@ bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		struct since si = broker_since(cl, cl->brokers[i]);
 
-		if (cluster_broker_alive(cl, cl->brokers[i]->id) != KNOW_ABSENT)
+		if (cluster_broker_alive(cl, cl->brokers[i]->id) != KNOW_ABSENT || cluster_broker_has_left(cl, cl->brokers[i]))
 			continue;
 		ids_push(&down, cl->brokers[i]->id);
 		if (si.at.ms && (!first.at.ms || si.at.ms < first.at.ms))
