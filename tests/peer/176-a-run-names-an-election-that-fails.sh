@@ -37,4 +37,10 @@ is '... and elects no leader' "$(requests 'change elect')" 0
 ok '... but names the command' grep -q 'broker 2 still leads. To make broker 1 the leader, use kafops elect' <(error_of usual)
 ok '... and the preferred leader, also if it did not lead' grep -q 'To make broker 3 the leader' <(error_of unpreferred)
 poll grep -q 'Ended with' run.out
+
+given '{topics: {usual: {partitions: {"0": {replicas: [1, 2, 3, 4], adding: [4], removing: [3]}}}}}'
+must alone reassign --operate --execute --cancel --expect-partitions 1 --timeout 60 >/dev/null
+is "the cancel of another tool's move is no start of a move" \
+    "$(answer_of '[.items[] | select(.run // "" | startswith("cancel")).event] | unique' events)" '0 ["kafops-change","move-ended"]'
+ok '... and the report says who cancelled it' grep -q 'Cancel the move of usual:0. Requested by' <(alone report | tr -s ' \n' ' ')
 done_testing

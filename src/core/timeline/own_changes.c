@@ -76,6 +76,25 @@ static void add_move(
 		timeline_close(tl, en);
 }
 
+/* Such a run starts no move. It ends moves that another tool or account has started. */
+static void add_cancel(struct timeline *tl, const struct run *run, struct arena *ar)
+{
+	struct timeline_event ev = timeline_event_of(TIMELINE_KAFOPS_CHANGE, run->started_at);
+	const char *moves = str_counted(ar, run->n_parts, "move");
+
+	if (run->n_parts == 1)
+		moves = arena_printf(ar, "the move of %s:%d", run->parts->target.topic,
+			run->parts->target.partition);
+	ev.run = run->id;
+	ev.user = run->user;
+	ev.after = arena_printf(ar, "Cancel %s. Requested by %s.", moves,
+		run->user ? run->user : "an unknown user");
+	struct timeline_entry *en = ev.at.ms ? open_once(tl, &ev) : NULL;
+
+	if (en)
+		timeline_close(tl, en);
+}
+
 static void add_orders_and_throttles(struct timeline *tl, const struct run *run)
 {
 	for (size_t i = 0; i < run->n_notes; i++) {
@@ -101,7 +120,10 @@ void own_changes_add_runs(struct timeline *tl, const struct run_list *runs)
 	for (size_t i = 0; runs && i < runs->n; i++) {
 		if (!runs->v[i].run)
 			continue;
-		add_move(tl, runs->v[i].run, TIMELINE_MOVE_STARTED, ar);
+		if (runs->v[i].run->only_cancels)
+			add_cancel(tl, runs->v[i].run, ar);
+		else
+			add_move(tl, runs->v[i].run, TIMELINE_MOVE_STARTED, ar);
 		add_orders_and_throttles(tl, runs->v[i].run);
 		add_move(tl, runs->v[i].run, TIMELINE_MOVE_ENDED, ar);
 	}
