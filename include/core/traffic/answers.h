@@ -37,6 +37,8 @@ const struct partition *coordinating_partition(const struct topic *tp, const cha
 const struct traffic_broker *traffic_broker_find(const struct traffic *tr, int32_t id);
 /* The live leader, or BROKER_NONE. `pt` may be NULL. */
 int32_t live_leader(const struct partition *pt);
+/* The leader may hold the high watermark, so the log's end and newest record can be old. */
+bool may_hide_records(const struct cluster *cl, const struct partition *pt);
 
 /* logs.c */
 struct topic_logs *logs_need(struct traffic *tr, const char *topic);

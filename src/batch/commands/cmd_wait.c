@@ -34,6 +34,7 @@ struct waiting {
 	struct batch_job *job;
 	wall_ms begun;
 	mono_ms healthy_since; /* {0}: the cluster isn't healthy */
+	const char *unchecked; /* the limits of that verdict; NULL: none */
 	/* The result of the last check. Each text is about the first such item. */
 	size_t n_pending, n_failed; /* waiting doesn't help a failed one */
 	const char *pending, *failed;
@@ -81,9 +82,10 @@ static void check_health(struct waiting *wa)
 	struct batch_job *job = wa->job;
 	const struct world_facts *world = &job->world.facts;
 	struct health_input in = { job->cl, world->policy, world->problems, world->deletions,
-		.moves = world->moves };
+		.moves = world->moves, .n_unlisted = unlisted_total(job->cl) };
 	struct health_report report = health_report_of(&in, job->ar);
 
+	wa->unchecked = report.of[HEALTH_UNCHECKED].text;
 	/* Without ZooKeeper, a topic's min ISR is unknown until its config is requested. */
 	for (size_t i = 0; i < job->cl->n_topics && wa->n_wanted < WANTED_MAX; i++)
 		if (job->cl->topics[i]->config_fact.know == KNOW_UNKNOWN)
@@ -639,7 +641,9 @@ static int act(struct batch_job *job)
 		status = EXIT_REFUSED;
 	}
 	units_dur(waited, mono_since(job->mono, job->begun));
-	if (status == EXIT_DONE)
+	if (status == EXIT_DONE && wa.unchecked)
+		batch_warn(job, "%s after %s (%s)", until, waited, wa.unchecked);
+	else if (status == EXIT_DONE)
 		batch_note(job, "%s after %s", until, waited);
 	else if (status == EXIT_IN_PROGRESS)
 		batch_warn(job, "not %s after %s: %s", until, waited, why);

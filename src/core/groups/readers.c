@@ -250,9 +250,14 @@ bool may_still_grow(
 static char *why_unsampled(
 	const struct cluster *cl, const struct partition_log *first, size_t n_leaderless)
 {
+	const struct partition *pt =
+		first->topic ? cluster_partition_find(cl, first->topic, first->partition) : NULL;
 	SCOPED_STRBUF(text);
 
-	if (first->topic)
+	if (pt && may_hide_records(cl, pt))
+		strbuf_printf(&text, "%s-%d: under min ISR, its leader reports no new records",
+			first->topic, first->partition);
+	else if (first->topic)
 		strbuf_printf(
 			&text, "%s-%d: %s", first->topic, first->partition, log_failure(cl, first));
 	else
@@ -276,7 +281,10 @@ void appraise_writes(struct appraisal *ap, const struct cluster *cl, const struc
 				traffic_log(cl->traffic, tp->name, tp->parts[k].id);
 
 			is_active |= log && log->grew_after.ms >= first_seen.ms;
-			if (log && log->sampled_since > 0 && log->sampled_since <= first_round)
+			bool is_sampled =
+				log && log->sampled_since > 0 && log->sampled_since <= first_round;
+
+			if (is_sampled && !may_hide_records(cl, &tp->parts[k]))
 				continue;
 			if (live_leader(&tp->parts[k]) == BROKER_NONE)
 				n_leaderless++;

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/cluster/behaviour.h"
 #include "core/traffic/answers.h"
 
 const struct traffic_broker *traffic_broker_find(const struct traffic *tr, int32_t id)
@@ -40,6 +41,14 @@ const struct partition *coordinating_partition(const struct topic *tp, const cha
 
 	return tp && tp->n_parts > 0 ? topic_partition_find(tp, (int32_t)(positive % tp->n_parts))
 				     : NULL;
+}
+
+bool may_hide_records(const struct cluster *cl, const struct partition *pt)
+{
+	bool may_be_under_min = (pt->flags & PT_UNDER_MIN) ||
+		((pt->flags & PT_UNDER) && (pt->flags & PT_MIN_UNKNOWN));
+
+	return may_be_under_min && kafka_caps_min_isr(cl, pt->leader) != KNOW_ABSENT;
 }
 
 int32_t live_leader(const struct partition *pt)

@@ -132,7 +132,7 @@ struct newest_record newest_record_of(const struct cluster *cl, const struct top
 		const struct partition_log *log = logs_partition(logs, tp->parts[i].id);
 		struct rung_range open = open_rungs(log, newest, now);
 
-		if (open.first <= open.last)
+		if (open.first <= open.last || may_hide_records(cl, &tp->parts[i]))
 			return unknown;
 		has_records |= !is_empty(log);
 	}
