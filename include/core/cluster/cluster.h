@@ -298,7 +298,7 @@ struct cluster {
 	char *metadata_why;          /* unreadable: why */
 	struct fact metadata_fact;   /* of the last answer to Metadata for all topics */
 	mono_ms outdated_at;         /* a later request for some topics found other brokers; {0}: none did */
-	mono_ms reconnected_at;      /* to a listed broker, which may have restarted unseen */
+	mono_ms doubt_ended_at;      /* a listed broker answers again, or a standstill has ended (rule V5) */
 	int32_t metadata_from;       /* who gave it */
 	int32_t metadata_controller; /* whom it names as controller; BROKER_NONE none or unknown */
 	uint16_t controller_polls;   /* answers in a row that named another than /controller */

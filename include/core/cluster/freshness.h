@@ -68,6 +68,8 @@ struct evidence evidence_for(const struct cluster *cl, unsigned needs);
 struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms asked);
 /* Why EVIDENCE_CONTROLLER passes without a probe, or NULL. */
 const char *cluster_controller_unchecked(const struct cluster *cl);
+/* The partitions were read before the last doubt about the source ended. */
+bool cluster_awaits_rereading(const struct cluster *cl);
 /* All partitions show what happened before this time. */
 mono_ms cluster_as_of(const struct cluster *cl);
 /* Each broker that is connected has taken LINK_FAST_MS or longer for its last answer. */

@@ -190,7 +190,7 @@ static void need_evidence(
 	dur_ms reading = cl->metadata_fact.round_trip;
 	mono_ms from = mono_latest(needs->metadata_from, cl->outdated_at);
 
-	needs->question = mono_latest(needs->question, cl->reconnected_at);
+	needs->question = mono_latest(needs->question, cl->doubt_ended_at);
 	for (size_t i = 0; i < declared->n; i++)
 		needs->question = mono_latest(needs->question, declared->v[i].metadata_from);
 	from = mono_latest(from, needs->question);

@@ -232,11 +232,15 @@ static bool awaits_controller_probe(const struct cluster *cl, mono_ms asked)
 static const struct evidence pending = { GAP_PENDING, "reading the partitions again",
 	"kafops is reading the partitions again. Try again in a moment." };
 
+bool cluster_awaits_rereading(const struct cluster *cl)
+{
+	return !cl->is_replayed && cluster_as_of(cl).ms < cl->doubt_ended_at.ms;
+}
+
+/* Rules V4 and V5. */
 static struct evidence check_one_moment(const struct cluster *cl)
 {
-	bool is_before_reconnect = !cl->is_replayed && cluster_as_of(cl).ms < cl->reconnected_at.ms;
-
-	return cl->outdated_at.ms || is_before_reconnect ? pending : enough;
+	return cl->outdated_at.ms || cluster_awaits_rereading(cl) ? pending : enough;
 }
 
 /* A reading is recent when it arrives, however slow the link or busy the cluster is. */

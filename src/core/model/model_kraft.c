@@ -81,9 +81,14 @@ static enum standstill standstill_of(const struct cluster *cl, mono_ms now)
 static void judge(struct model *md, mono_ms now)
 {
 	enum standstill standstill = standstill_of(&md->cl, now);
+	bool has_ended =
+		md->cl.kraft.standstill != STANDSTILL_NONE && standstill == STANDSTILL_NONE;
 
 	if (standstill != md->cl.kraft.standstill)
 		md->bits |= CHG_CONN | CHG_CLUSTER;
+	/* Rule V5. A reading from a broker that is still behind doesn't end the doubt. */
+	if (has_ended || (cluster_awaits_rereading(&md->cl) && kraft_is_behind(&md->cl.kraft)))
+		md->cl.doubt_ended_at = now;
 	md->cl.kraft.standstill = standstill;
 }
 

@@ -751,11 +751,9 @@ static bool caps_min_isr(const struct model *md, int32_t broker)
 	return kafka_caps_min_isr(&md->cl, broker) == KNOW_PRESENT;
 }
 
-static bool is_reconnect(const struct broker *br, const struct link_info *link)
+static bool answers_again(const struct broker *br, const struct link_info *link)
 {
-	bool had_failed = br->link.state != LINK_UP && cluster_broker_accepts(br) == KNOW_ABSENT;
-
-	return had_failed && link->state == LINK_UP;
+	return cluster_broker_accepts(br) == KNOW_ABSENT && link->state == LINK_UP && !link->error[0];
 }
 
 void model_link(struct model *md, struct event *ev)
@@ -781,8 +779,8 @@ void model_link(struct model *md, struct event *ev)
 		ev->u.link->least_version = br->link.least_version;
 		ev->u.link->is_kraft = br->link.is_kraft;
 	}
-	if (md->cl.mode == MODE_BROKERS && br->up && is_reconnect(br, ev->u.link))
-		md->cl.reconnected_at = ev->seen;
+	if (md->cl.mode != MODE_ZOOKEEPER && br->up && answers_again(br, ev->u.link))
+		md->cl.doubt_ended_at = ev->seen;
 	br->link = *ev->u.link;
 	if (br->disks != NULL && cluster_broker_accepts(br) == KNOW_ABSENT)
 		br->disks->was_unreachable = true;

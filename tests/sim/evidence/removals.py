@@ -34,7 +34,7 @@ REMOVALS = {
     "V2": always(FRESHNESS, "mono_since(cl->now, cluster_as_of(cl)) <= limit"),
     "V3": without(FRESHNESS, "is_older |= awaits_controller_probe(cl, asked)"),
     "V4": without(FRESHNESS, "cl->outdated_at.ms || "),
-    "V5": without(METADATA, "md->cl.reconnected_at = ev->seen"),
+    "V5": without(FRESHNESS, " || cluster_awaits_rereading(cl)"),
     "V6": never(FRESHNESS, "awaits_other_source(cl, controller)"),
     "V7": never("src/core/model/model_cold_start.c", "is_partial(md, ev)"),
     "V8": (METADATA, "fills && !model_grace_is_holding(te->md)", "fills"),
