@@ -76,14 +76,17 @@ static size_t count_unlisted_moves(const struct cluster *cl)
 	return n;
 }
 
-/* A command may not read again after a timeout, and never does after a broker's failure. */
+/*
+ * Rule G5. Until the caches have had time to follow the first list of moves, Metadata can show a
+ * move that this list lacks. A command ends before that, however often it reads.
+ */
 static bool may_show_ended_moves(const struct cluster *cl)
 {
 	bool is_unfinished = cl->asked_fact.know == KNOW_UNKNOWN;
-	bool is_first = cl->metadata_fact.seen.ms <= cl->asked_fact.seen.ms;
-	bool is_last = is_unfinished || (is_first && cluster_has_failed_broker(cl));
+	bool is_early =
+		mono_since(cl->metadata_fact.seen, cl->asked_fact.seen) <= cluster_cache_delay(cl);
 
-	return is_last && count_unlisted_moves(cl) > 0;
+	return (is_unfinished || is_early) && count_unlisted_moves(cl) > 0;
 }
 
 bool moves_may_count_as_under(const struct cluster *cl)
