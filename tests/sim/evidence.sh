@@ -16,5 +16,9 @@ is 'in 200 histories, each verdict has evidence' "$(failures 200 "${SEED:-1}")" 
 while read -r rule seed; do
     is "history $seed keeps rule $rule" "$(failures 1 "$seed")" ''
 done < <(sed -nE 's/^\| ([A-Z][0-9]+) \|.*history ([0-9]+).*/\1 \2/p' "$top_srcdir/src/core/cluster/rules.md")
+# These failed before their rules were widened.
+for seed in 10698 703312 22211 700955 702450 702870 704938 25293 28516 33458 38401; do
+    is "history $seed passes" "$(failures 1 "$seed")" ''
+done
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

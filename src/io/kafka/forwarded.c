@@ -236,13 +236,16 @@ static void leave_lagging_broker(struct forwarded *fw)
 	disconnect(fw);
 }
 
-/* A bootstrap server has no link that could show whether it works, so any broker speaks for it. */
+/*
+ * Only a request from after `since` counts, because a narrow link still delivers old answers when
+ * the network has failed. A bootstrap server has no link of its own, so any broker speaks for it.
+ */
 static bool has_answered(const struct kclient *kc, const struct klink *used, mono_ms since)
 {
 	for (size_t i = 0; i < kc->n_links; i++) {
 		bool speaks_for_it = kc->links[i] == used || used->state == LINK_NONE;
 
-		if (speaks_for_it && kc->links[i]->last_answer.ms >= since.ms)
+		if (speaks_for_it && kc->links[i]->applied_asked.ms >= since.ms)
 			return true;
 	}
 	return false;
