@@ -49,6 +49,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	/* A recorder stays, as a console does, so it remembers its own requests. */
 	as->ask.only_looks = command->only_looks && !as->ask.fills_configs;
 	as->ask.judges = (command->parts & WORLD_PROBLEMS) != 0;
+	as->ask.permits_stop = command == &cmd_safe_to_stop;
 	as->ask.memory = command->remembers;
 	/* One reading takes the moves from ZooKeeper. Only `status` waits to see that the controller works. */
 	if ((command->parts & WORLD_PROBLEMS) && !as->ask.watch && !command->is_plugin)

@@ -130,6 +130,8 @@ libio_a_SOURCES = \
 	src/io/polls/schedule_parts.h \
 	src/io/polls/schedule_source.c \
 	src/io/polls/schedule_target.c \
+	src/io/polls/short_isrs.c \
+	src/io/polls/short_isrs.h \
 	src/io/process.c \
 	src/io/rdk/rdk.c \
 	src/io/rdk/rdk_config.c \

@@ -38,6 +38,7 @@ struct session_ask {
 	bool expects_configs;    /* without ZooKeeper, the command is going to read topic configs */
 	bool only_looks;         /* the command can answer without topic configs (io/files/unanswered) */
 	bool judges;             /* the command gives a verdict on the cluster */
+	bool permits_stop;       /* that verdict needs more than a sample of the partitions */
 	bool judges_only;        /* the brokers' settings serve only the state of partitions */
 	bool fills_configs;      /* and those of all other topics, slowly, as a console does */
 	bool diagnoses;          /* as in struct kclient_options */

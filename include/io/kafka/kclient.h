@@ -43,6 +43,7 @@ struct kclient_options {
 	bool expects_configs; /* topic configs will be needed, so connect for them early */
 	bool only_looks;      /* a read that can block a broker needs a lasting state folder */
 	bool judges;          /* without ZooKeeper, other brokers also confirm the partitions */
+	bool permits_stop;    /* in the first round, one of them confirms all partitions */
 	bool judges_only;     /* the brokers' settings serve only the state of partitions */
 	bool may_validate;    /* polls that validate a change are sent, also without may_write */
 	bool may_write;       /* without it, io/kafka/kafka_write doesn't exist */

@@ -73,8 +73,11 @@ bool schedule_drop_if_old(
 /* Without ZooKeeper, after schedule_answered. `judges`: other brokers also confirm partitions. */
 void schedule_source_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, bool judges, mono_ms now);
-/* The topics of POLL_PEER_METADATA (NULL: all), and its answer. */
-const struct poll_subjects *schedule_sample(const struct schedule *sched);
+/* The first round compares all partitions with a peer, as each later question does. */
+void schedule_begin_whole(struct schedule *sched);
+/* The topics for the POLL_PEER_METADATA that goes to this broker now (NULL: all), and its answer.
+ */
+const struct poll_subjects *schedule_sample(struct schedule *sched, int32_t id);
 void schedule_peer_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now);
 /* This bootstrap server gets that poll too, because it may be a broker that Metadata lacks. */

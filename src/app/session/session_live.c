@@ -65,6 +65,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.expects_configs = ask.expects_configs && (!ask.zookeeper || ask.only_brokers),
 		.only_looks = ask.only_looks && (!ask.zookeeper || ask.only_brokers),
 		.judges = ask.judges || !reads_once(opt, ask),
+		.permits_stop = ask.permits_stop,
 		.judges_only = ask.judges_only && reads_once(opt, ask),
 		.may_write = ask.operate,
 		.may_validate = ss->live.may_validate,

@@ -292,6 +292,8 @@ static void copy_options(struct kclient *kc, const struct kclient_options *opt)
 		kc->took[k] = -1;
 	kc->write = opt->may_write ? kafka_write_new(kc) : NULL;
 	kc->polls = schedule_new(&kc->times, polls_of(opt), opt->once, seed_of_now());
+	if (opt->permits_stop)
+		schedule_begin_whole(kc->polls);
 }
 
 struct kclient *kclient_new(const struct kclient_options *opt, struct evq *q, struct err *err)

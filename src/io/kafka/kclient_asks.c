@@ -645,7 +645,7 @@ static void choose_subjects(
 	size_t *next = as && is_own ? &as->next_subject : &kc->next_subject[call->row->poll];
 
 	if (call->row->poll == POLL_PEER_METADATA && call->broker >= 0) {
-		all = schedule_sample(kc->polls);
+		all = schedule_sample(kc->polls, call->broker);
 		is_own = false;
 	}
 	request->subjects = kc->subjects;

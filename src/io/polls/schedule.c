@@ -312,6 +312,8 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 	sched->metadata_from = needs->metadata_from;
 	if (sched->question.ms <= sched->source.asked.ms)
 		sched->source.questioned = needs->question;
+	if (needs->question.ms > sched->question.ms && sched->source.whole != WHOLE_BOTH)
+		source_compare_whole(sched);
 	sched->question = mono_latest(sched->question, needs->question);
 	sched->sizes_from = needs->sizes_from;
 	sched->settings_from = needs->settings_from;
@@ -397,6 +399,7 @@ void schedule_free(struct schedule **pp)
 		return;
 	free_brokers(*pp);
 	poll_subjects_fini(&(*pp)->source.sample);
+	short_isrs_fini(&(*pp)->source.short_isrs);
 	mem_free(&(*pp)->slots);
 	mem_free(pp);
 }

@@ -5,6 +5,7 @@
 
 #include "io/polls/hint.h"
 #include "io/polls/schedule.h"
+#include "short_isrs.h"
 
 /* A broker's applied offset. `seen` {0}: unknown. */
 struct known_offset {
@@ -35,6 +36,8 @@ struct cache_view {
 	uint64_t shape;   /* a digest of only the topics' names, ids and sizes */
 	int64_t epochs;   /* the sum of the leader epochs */
 	size_t n_lagging; /* replicas that are out of sync */
+	/* Outside the sample, it shows a replica out of sync that the source doesn't show so. */
+	bool has_hidden_fault;
 	int32_t controller;
 	uint32_t n_brokers;
 };
@@ -52,11 +55,15 @@ struct polled_broker {
 	mono_ms confirm_from;   /* it runs, and all caches should know that by then; {0}: no */
 	bool stays_unlisted;    /* after that time, the source and its peers were queried again */
 	mono_ms compared;       /* when its last answer as a peer was requested */
+	bool is_asked_whole;    /* that request, or the open one, was for more than the sample */
 	mono_ms differs_since;  /* from the source; {0}: it doesn't */
 	struct cache_view view; /* of its last answer that counts */
 	mono_ms outvoted;       /* its cache was old then, and may still be; {0}: no */
 	struct slot slots[POLL_KINDS];
 };
+
+/* Which peers list all their topics, although the sample has only some (rule S19). */
+enum whole_peers { WHOLE_NONE, WHOLE_FIRST, WHOLE_BOTH };
 
 /* Without ZooKeeper: the last Metadata of all topics, and its comparison with other brokers. */
 struct source_check {
@@ -69,6 +76,10 @@ struct source_check {
 	int32_t peers[2]; /* may be BROKER_NONE */
 	struct poll_subjects sample;
 	bool compares_all; /* the sample is whole, so the peers list all their topics */
+	struct short_isrs short_isrs;
+	enum whole_peers whole;
+	bool begins_whole; /* the first round is for a verdict that permits a stop */
+	int n_sampled;     /* the source's answers since the last whole comparison */
 	mono_ms disputed;  /* when another broker last began to report something else */
 	size_t n_moves;    /* partitions that look like a reassignment */
 	bool judges;
@@ -154,6 +165,8 @@ void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now);
 /* schedule_source.c */
 /* Follows the connections and the time. */
 void source_update(struct schedule *sched, mono_ms now);
+/* The next comparison is of all partitions. */
+void source_compare_whole(struct schedule *sched);
 bool source_has_peer(const struct schedule *sched, int32_t id);
 /* The broker gets POLL_PEER_METADATA. */
 bool source_queries(const struct schedule *sched, const struct polled_broker *br);

@@ -14,6 +14,7 @@
 enum {
 	SAMPLE_PARTITIONS = 500,
 	SAMPLE_NAME_BYTES = 10 * 1000,
+	WHOLE_EVERY = 10,       /* answers of the source, in a process that watches */
 	FIRST_SWITCHES = 3,     /* of the source, in the first round */
 	CONFIRM_WAIT_MS = 2000, /* the first round waits so long for the other brokers, */
 	UNLISTED_WAIT_MS = 300, /* or so long for a broker that is probably down, */
@@ -74,6 +75,7 @@ static struct cache_view view_of(const struct metadata *md, const struct source_
 {
 	uint64_t head = hash_int(HASH_START, md->controller);
 	struct cache_view view = { .shape = HASH_START, .controller = md->controller };
+	struct lag_digest hidden = { 0 };
 
 	view.n_brokers = md->n_brokers;
 	for (uint32_t i = 0; i < md->n_brokers; i++)
@@ -81,8 +83,13 @@ static struct cache_view view_of(const struct metadata *md, const struct source_
 	for (uint32_t i = 0; i < md->n_topics; i++) {
 		const struct md_topic *mt = &md->topics[i];
 
-		if (mt->n_partitions == 0 || !is_sampled(source, mt->name))
+		if (mt->n_partitions == 0)
 			continue;
+		if (!is_sampled(source, mt->name)) {
+			if (source->judges)
+				short_isrs_add_unknown(&source->short_isrs, mt, &hidden);
+			continue;
+		}
 		view.digest = view.digest * 31 + digest_of_topic(mt);
 		view.shape = hash_int(hash_text(view.shape, mt->name), mt->n_partitions);
 		view.shape = hash_bytes(view.shape, mt->id, sizeof(mt->id));
@@ -90,6 +97,9 @@ static struct cache_view view_of(const struct metadata *md, const struct source_
 		for (uint32_t k = 0; k < mt->n_partitions; k++)
 			view.epochs += mt->partitions[k].leader_epoch;
 	}
+	view.has_hidden_fault = hidden.n > 0;
+	view.n_lagging += hidden.n;
+	view.digest += hidden.digest;
 	return view;
 }
 
@@ -146,9 +156,59 @@ static void choose_sample(struct source_check *source, const struct metadata *md
 	source->compares_all = n_chosen == md->n_topics || (faulty && !can_be_named(faulty));
 }
 
-const struct poll_subjects *schedule_sample(const struct schedule *sched)
+/* Rule S19. A sample can choose a source, but it can't show that no other ISR has shrunk. */
+static bool must_list_all(const struct source_check *source, int32_t id)
 {
-	return sched->source.compares_all ? NULL : &sched->source.sample;
+	if (source->compares_all || !source->judges)
+		return false;
+	return source->whole == WHOLE_BOTH ||
+		(source->whole == WHOLE_FIRST && id == source->peers[0]);
+}
+
+const struct poll_subjects *schedule_sample(struct schedule *sched, int32_t id)
+{
+	struct polled_broker *br = target_find(sched, id);
+	bool is_whole = must_list_all(&sched->source, id);
+
+	if (br)
+		br->is_asked_whole = is_whole;
+	return is_whole || sched->source.compares_all ? NULL : &sched->source.sample;
+}
+
+void source_compare_whole(struct schedule *sched)
+{
+	sched->source.whole = WHOLE_FIRST;
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		sched->brokers[i]->is_asked_whole = false;
+}
+
+void schedule_begin_whole(struct schedule *sched)
+{
+	sched->source.begins_whole = true;
+}
+
+/* The peer's answer with all topics is still to come. */
+static bool owes_whole(const struct source_check *source, const struct polled_broker *br)
+{
+	return must_list_all(source, br->id) &&
+		(!br->is_asked_whole || br->slots[POLL_PEER_METADATA].is_open);
+}
+
+/* One peer can't outvote the source, so a hidden fault needs the second peer's answer too. */
+static void take_whole(struct schedule *sched, struct polled_broker *br,
+	const struct cache_view *view, mono_ms now)
+{
+	struct source_check *source = &sched->source;
+
+	source->n_sampled = 0;
+	if (view->has_hidden_fault && source->whole == WHOLE_FIRST && !source->is_settled)
+		source->wait_from = now;
+	if (view->has_hidden_fault && source->whole != WHOLE_NONE) {
+		source->whole = WHOLE_BOTH;
+		return;
+	}
+	source->whole = WHOLE_NONE;
+	slot_plan(sched, &br->slots[POLL_PEER_METADATA], 0, now); /* a sample follows as usual */
 }
 
 /* ---- the other brokers ---- */
@@ -481,6 +541,8 @@ void schedule_peer_metadata(
 	struct cache_view view = view_of(md, source);
 	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS;
 
+	if (br->is_asked_whole)
+		take_whole(sched, br, &view, now);
 	if (view.digest == source->view.digest) {
 		if (id == source->controller)
 			source->awaits_new_controller = false;
@@ -514,12 +576,14 @@ mono_ms source_awaits_peers_until(const struct schedule *sched)
 	for (int i = 0; i < 2; i++) {
 		const struct polled_broker *br = target_find(sched, source->peers[i]);
 
-		if (!br || br->compared.ms >= sched->question.ms)
+		if (!br || (br->compared.ms >= sched->question.ms && !owes_whole(source, br)))
 			continue;
 		if (br->differs_since.ms && br->compared.ms >= source->questioned.ms)
 			continue; /* a series of questions would hold the news back for ever */
 		dur_ms wait = CONFIRM_WAIT_MS + 2 * br->slots[POLL_PEER_METADATA].took;
 
+		if (owes_whole(source, br))
+			wait += 2 * sched->metadata->took;
 		until = mono_latest(until, (mono_ms){ sched->question.ms + wait });
 	}
 	return until;
@@ -531,6 +595,10 @@ static void take_new_view(struct schedule *sched, bool is_other_source, mono_ms 
 	bool confirms_again = is_other_source && !source->is_settled;
 
 	source->since = now;
+	if (source->whole == WHOLE_BOTH)
+		source->whole = WHOLE_NONE;
+	if (confirms_again && source->begins_whole)
+		source_compare_whole(sched);
 	if (confirms_again)
 		source->wait_from.ms = now.ms + CONNECT_TRIPS * sched->metadata->took;
 	for (size_t i = 0; i < sched->n_brokers; i++) {
@@ -548,12 +616,19 @@ void schedule_source_metadata(
 
 	if (judges && !sched->kraft.is_on && (is_first || source->is_settled))
 		choose_sample(source, md);
-	struct cache_view view = view_of(md, source);
-	bool is_repeated = !is_first && view.digest == source->view.digest;
+	uint64_t lagging_before = source->short_isrs.all.digest;
 
+	if (judges && !sched->kraft.is_on && !source->compares_all)
+		short_isrs_take(&source->short_isrs, md);
+	source->judges = judges && !sched->kraft.is_on;
+	struct cache_view view = view_of(md, source);
+	bool is_repeated = !is_first && view.digest == source->view.digest &&
+		source->short_isrs.all.digest == lagging_before;
+
+	if (++source->n_sampled >= WHOLE_EVERY && source->whole == WHOLE_NONE)
+		source_compare_whole(sched);
 	if (is_first || id == source->next)
 		source->next = BROKER_NONE;
-	source->judges = judges;
 	source->id = id;
 	source->asked = sched->metadata->timer.sent;
 	source->view = view;
@@ -624,6 +699,8 @@ mono_ms source_deadline(const struct schedule *sched)
 		bool may_be_down = is_bootstrap(br) && !br->confirm_from.ms;
 
 		wait = dur_longer(wait, may_be_down ? UNLISTED_WAIT_MS : CONFIRM_WAIT_MS);
+		if (!is_bootstrap(br) && owes_whole(source, br))
+			wait = dur_longer(wait, CONFIRM_WAIT_MS + 2 * sched->metadata->took);
 	}
 	return (mono_ms){ wait > 0 ? source->wait_from.ms + wait : 0 };
 }
@@ -635,6 +712,12 @@ void source_update(struct schedule *sched, mono_ms now)
 	if (!source->since.ms)
 		return;
 	choose_peers(sched);
+	for (int i = 0; i < 2; i++) {
+		struct polled_broker *peer = target_find(sched, source->peers[i]);
+
+		if (peer && owes_whole(source, peer) && !peer->slots[POLL_PEER_METADATA].is_open)
+			repeat_in_first_round(&peer->slots[POLL_PEER_METADATA]);
+	}
 	for (size_t i = 0; i < sched->n_brokers; i++)
 		confirm_unlisted(sched, sched->brokers[i]);
 	if (!can_answer(target_find(sched, source->next)))
