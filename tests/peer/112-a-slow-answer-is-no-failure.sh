@@ -14,8 +14,9 @@ is 'a slow ListOffsets refuses no election' "$(answer_of .complete elect --topic
 ok '... and its answer counts' warns 'already deleted 484'
 
 no_faults
-inject '{broker: 2, delay: 2.2}'
-is 'one slow broker is no alarm' "$(answer_of '.items[].status' status)" '0 "ok"'
+inject '{broker: 2, delay: 3.2}'
+is 'a broker that needs 3 s for each answer is slow, and no alarm' \
+    "$(answer_of '.items[] | [.status, any(.findings[]; .kind == "broker-slow")]' status)" '0 ["ok",true]'
 no_faults
 
 given '{kraft: true}'

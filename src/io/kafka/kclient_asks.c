@@ -372,9 +372,12 @@ mono_ms kasks_too_slow_at(const struct klink *ln)
 	if (kc->opt.patience_ms == 0 || kc->had_first_round || !kc->first_report.ms ||
 		ln->state != LINK_UP || kconn_is_hearing(ln->conn))
 		return (mono_ms){ 0 };
+	/* A broker that keeps answering is slow, not silent. */
+	mono_ms from = mono_latest(mono_latest(kc->first_report, ln->listened), ln->last_answer);
+
 	for (int k = 0; k < POLL_KINDS; k++)
 		if (ln->asks[k].is_out && ln->asks[k].took < 0 && is_about_broker(k))
-			return (mono_ms){ mono_latest(kc->first_report, ln->listened).ms + limit };
+			return (mono_ms){ from.ms + limit };
 	return (mono_ms){ 0 };
 }
 
