@@ -6,7 +6,7 @@ ACLOCAL_AMFLAGS = -I m4
 AM_CPPFLAGS = -DHAVE_CONFIG_H -I$(top_builddir) -I$(top_srcdir)/include -I$(top_srcdir) \
 	-include base/banned.h
 # Without contraction, each processor rounds alike, and so makes the same plan.
-AM_CFLAGS = -std=gnu11 -ffp-contract=off $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(CURL_CFLAGS) $(RDKAFKA_CFLAGS) $(CMOCKA_CFLAGS)
+AM_CFLAGS = -std=gnu23 -ffp-contract=off $(WARN_CFLAGS) $(SAN_CFLAGS) $(JANSSON_CFLAGS) $(PCRE2_CFLAGS) $(OPENSSL_CFLAGS) $(SASL_CFLAGS) $(CURL_CFLAGS) $(RDKAFKA_CFLAGS) $(CMOCKA_CFLAGS)
 AM_LDFLAGS = $(SAN_CFLAGS)
 
 # ---- layers, from the bottom up -------------------------------------------
@@ -60,7 +60,7 @@ update-tutorial:
 
 # ---- packages ---------------------------------------------------------------
 EXTRA_DIST = README README.md CONTRIBUTING.md pictures LICENSE src/app/demo.trace src/core/deletion/rules.md \
-	src/core/cluster/rules.md scripts .ci/run .clang-format .clang-tidy
+	src/core/cluster/rules.md scripts .ci/run .clang-format .clang-tidy .python-version
 # A tarball has no git history, so the commit is in a file there.
 # The tarball also gets all of tests/, without what a build in the source folder leaves there.
 dist-hook:

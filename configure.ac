@@ -5,6 +5,7 @@ AC_CONFIG_SRCDIR([src/main.c])
 AC_CONFIG_AUX_DIR([build-aux])
 AC_CONFIG_MACRO_DIRS([m4])
 AC_CONFIG_HEADERS([config.h])
+KAFOPS_FIND_COMPILER
 AC_USE_SYSTEM_EXTENSIONS
 AM_INIT_AUTOMAKE([1.16 foreign subdir-objects -Wall tar-pax])
 AM_SILENT_RULES([yes])
@@ -15,7 +16,6 @@ AM_PROG_AR
 AC_PROG_RANLIB
 AC_SUBST([ARFLAGS], [cr])
 PKG_PROG_PKG_CONFIG
-AS_CASE([$ac_prog_cc_stdc], [no|c89|c99], [AC_MSG_ERROR([a compiler for C11 or later is needed])])
 
 AC_ARG_ENABLE([werror], [AS_HELP_STRING([--enable-werror], [treat warnings as errors])])
 AC_ARG_ENABLE([asan], [AS_HELP_STRING([--enable-asan], [address and undefined behaviour sanitizers])])

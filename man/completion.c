@@ -3,7 +3,6 @@
  * completion bash|zsh|fish: prints the completion of that shell for kafops, made from the program's tables.
  * The build runs it; it isn't installed.
  */
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

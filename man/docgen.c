@@ -4,7 +4,6 @@
  * A block is between  .\" BEGIN name  and  .\" END.  Names: commands, options, examples, keys, filter, states, marks.
  * Not installed; `make update-docs` and `make check-docs` run it.
  */
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

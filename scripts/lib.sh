@@ -26,10 +26,12 @@ packages_deb="build-essential debhelper"
 packages_release="liblz4-dev libzstd-dev zlib1g-dev"
 packages_image="ca-certificates"
 # For scripts/arm64. The build runs one of its own programs, so it needs the emulator.
-packages_arm64="make autoconf automake pkg-config gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
+# Debian's cross GCC is too old to compile kafops. Clang uses its linker and its runtime library.
+packages_arm64="make autoconf automake pkg-config clang-22 gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
 # For `scripts/check builds` and `scripts/check matrix`.
-packages_builds="$packages_deb $packages_release $packages_image umoci python3-yaml systemd clang libclang-rt-dev
-    clang-format clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server openssh-client libwrap0 libnss-wrapper"
+packages_builds="$packages_deb $packages_release $packages_image umoci python3-yaml systemd clang-22
+    libclang-rt-22-dev clang-format-22 clang-tidy-22 shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server
+    openssh-client libwrap0 libnss-wrapper"
 
 # ---- progress and errors ----
 
@@ -100,11 +102,18 @@ jdk_present()
     [ -n "$version" ] && [ "$version" -ge "$1" ]
 }
 
-# java_packages: prints the packages that bring a JDK and Maven, unless a JDK
-# and a Maven of any origin are installed.
+# compiler_packages: prints the package of a compiler, unless a GCC that is new enough is installed.
+compiler_packages()
+{
+    local version
+    version=$(gcc -dumpversion 2>/dev/null) || version=0
+    [ "${version%%.*}" -ge 16 ] || printf 'clang-22\n'
+}
+
+# java_packages: prints Debian's JDK, which runs the older Kafka versions, and Maven if none is installed.
 java_packages()
 {
-    jdk_present 11 || printf 'default-jdk-headless\n'
+    printf 'default-jdk-headless\n'
     command -v mvn >/dev/null || printf 'maven\n'
 }
 

@@ -27,7 +27,7 @@ claim() {
 	fi
 }
 
-flags=(-std=gnu11 -Wall -Wextra -Wundef -Wno-unused-parameter -Werror
+flags=(-std=gnu23 -Wall -Wextra -Wundef -Wno-unused-parameter -Werror
 	-I"$top_builddir" -I"$top_srcdir/include" -I"$top_srcdir")
 for package in jansson ncursesw libpcre2-8 openssl; do
 	read -ra more <<<"$(pkg-config --cflags "$package" 2>/dev/null)"
@@ -129,7 +129,7 @@ printf '#if !defined(HAVE_CONFIG_H) || !defined(_GNU_SOURCE)\n#error "extensions
 int f(void); int f(void) { return strverscmp("a", "b"); }' >"$scratch/ext.c"
 : >"$scratch/cc"
 if [ -e "$top_builddir/config.h" ]; then
-	"${cc[@]}" -std=c11 -Wall -Werror -DHAVE_CONFIG_H -I"$top_builddir" -I"$top_srcdir/include" \
+	"${cc[@]}" -std=c23 -Wall -Werror -DHAVE_CONFIG_H -I"$top_builddir" -I"$top_srcdir/include" \
 		"${banned[@]}" -fsyntax-only "$scratch/ext.c" >"$scratch/cc" 2>&1 && : >"$scratch/cc"
 	claim "base/banned.h brings config.h before the system's headers" "$scratch/cc"
 else

@@ -56,7 +56,7 @@ archive() {
 # Keeps every rule, and uses every exception.
 make_plain_tree() {
 	mkdir -p "$src" "$build"
-	put include/base/err.h '#include <stdbool.h>'
+	put include/base/err.h '#include <stddef.h>'
 	put include/base/json.h '#include <jansson.h>'
 	put include/core/change/port_write.h '#include "base/err.h"'
 	put include/wire/apis.def 'API(METADATA, 3, "Metadata", VERSIONS(4, 9), 9, ANY, READS, "0.8")' \

@@ -147,8 +147,8 @@ library "libcurl only in io/token/http" '^curl\/' '^src\/io\/token\/http\.c$'
 loaders='^src\/io\/(token\/http|net\/portable_kerberos)\.c$'
 libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h fnmatch.h getopt.h grp.h inttypes.h
 	langinfo.h limits.h locale.h malloc.h math.h netdb.h netinet/in.h netinet/tcp.h nss.h poll.h pthread.h pwd.h
-	setjmp.h signal.h stdalign.h stdarg.h stdatomic.h stdbool.h stddef.h stdint.h stdio.h stdlib.h
-	stdnoreturn.h string.h strings.h sys/eventfd.h sys/file.h sys/ioctl.h sys/mman.h sys/param.h sys/prctl.h sys/random.h
+	setjmp.h signal.h stdarg.h stdatomic.h stdckdint.h stddef.h stdint.h stdio.h stdlib.h
+	string.h strings.h sys/eventfd.h sys/file.h sys/ioctl.h sys/mman.h sys/param.h sys/prctl.h sys/random.h
 	sys/resource.h sys/select.h sys/socket.h sys/stat.h sys/time.h sys/timerfd.h sys/types.h
 	sys/uio.h sys/un.h sys/utsname.h sys/wait.h sys/xattr.h syslog.h termios.h time.h unistd.h wchar.h wctype.h'
 libc_headers=$(echo $libc_headers)

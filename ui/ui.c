@@ -28,7 +28,7 @@
 #include "ui/terminal/term.h"
 
 enum { UI_FRAME_MS = 60, UI_FRAMES_AHEAD = 3, UI_GAP_MS = 15, UI_DELAY_MIN_MS = 100, UI_AWAY_MS = 200 };
-_Static_assert(1000 / UI_FRAME_MS + UI_FRAMES_AHEAD <= 20, "20 frames a second at most");
+static_assert(1000 / UI_FRAME_MS + UI_FRAMES_AHEAD <= 20, "20 frames a second at most");
 /* A storm of changes must not fill a line of 8 kB/s. Frames may be so far ahead of this rate. */
 enum { UI_BYTES_PER_MS = 5, UI_BACKLOG_MS = 1000 };
 /* The same limit for a held key. Such a key repeats within UI_REPEAT_MS, and has been released after UI_REST_MS. */

@@ -7,7 +7,6 @@
 #ifndef APP_AUDIT_H
 #define APP_AUDIT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,16 +8,6 @@
 
 #include "base/str.h"
 
-/* With clang 14's address sanitizer, a child can inherit a locked allocator, and hang. */
-#ifdef __has_feature
-#if __has_feature(address_sanitizer)
-#define BACKGROUND_FORKS 0
-#endif
-#endif
-#ifndef BACKGROUND_FORKS
-#define BACKGROUND_FORKS 1
-#endif
-
 struct background;
 
 /* It may allocate. It must not log or format a local time: another thread may hold those locks. */

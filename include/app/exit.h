@@ -13,8 +13,6 @@
 #ifndef APP_EXIT_H
 #define APP_EXIT_H
 
-#include <stdbool.h>
-
 enum exit_status {
 	EXIT_DONE = 0, EXIT_FAILED = 1, EXIT_USAGE = 2, EXIT_REFUSED = 3, EXIT_IN_PROGRESS = 4, EXIT_SOME_FAILED = 5
 };

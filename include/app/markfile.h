@@ -8,7 +8,6 @@
 #ifndef APP_MARKFILE_H
 #define APP_MARKFILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

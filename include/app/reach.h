@@ -11,7 +11,6 @@
 #ifndef APP_REACH_H
 #define APP_REACH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

@@ -3,7 +3,6 @@
 #ifndef BASE_ASCII_H
 #define BASE_ASCII_H
 
-#include <stdbool.h>
 #include <string.h>
 
 static inline bool ascii_is_digit(char c)

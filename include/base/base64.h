@@ -3,7 +3,6 @@
 #ifndef BASE_BASE64_H
 #define BASE_BASE64_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/json.h"

@@ -12,8 +12,6 @@
 #ifndef BASE_ERR_H
 #define BASE_ERR_H
 
-#include <stdbool.h>
-
 enum { ERR_TEXT_MAX = 512 };
 
 enum err_code {

@@ -24,7 +24,7 @@ void *mem_dup(const void *p, size_t size);
  * pointer, to const too; a statement, not an expression. */
 #define mem_free(pp) \
 	do { \
-		__typeof__(pp) mem_pp_ = (pp); \
+		typeof(pp) mem_pp_ = (pp); \
 		mem_free_(*mem_pp_); \
 		*mem_pp_ = NULL; \
 	} while (0)

@@ -3,7 +3,6 @@
 #ifndef BASE_ODDCHAR_H
 #define BASE_ODDCHAR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef BASE_SHORTEN_H
 #define BASE_SHORTEN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct strbuf;

@@ -9,7 +9,6 @@
 #define BASE_STR_H
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

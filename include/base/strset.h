@@ -3,7 +3,6 @@
 #ifndef BASE_STRSET_H
 #define BASE_STRSET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct strset {

@@ -7,7 +7,6 @@
 #define BASE_THREAD_H
 
 #include <pthread.h>
-#include <stdbool.h>
 
 #include "base/units.h"
 

@@ -3,7 +3,6 @@
 #ifndef BASE_TSV_H
 #define BASE_TSV_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct strbuf;

@@ -10,7 +10,6 @@
 #ifndef BASE_TYPED_H
 #define BASE_TYPED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef BASE_UNITS_H
 #define BASE_UNITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

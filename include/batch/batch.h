@@ -6,8 +6,6 @@
 #ifndef BATCH_BATCH_H
 #define BATCH_BATCH_H
 
-#include <stdbool.h>
-
 struct launch;
 struct options;
 struct reach;

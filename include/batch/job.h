@@ -8,7 +8,6 @@
 #ifndef BATCH_JOB_H
 #define BATCH_JOB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "app/options.h"

@@ -7,7 +7,6 @@
 #ifndef BATCH_PRINT_H
 #define BATCH_PRINT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "app/options.h"

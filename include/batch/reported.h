@@ -7,7 +7,6 @@
 #ifndef BATCH_REPORTED_H
 #define BATCH_REPORTED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "batch/job.h"

@@ -6,8 +6,6 @@
 #ifndef BATCH_WATCH_H
 #define BATCH_WATCH_H
 
-#include <stdbool.h>
-
 #include "base/json.h"
 #include "batch/job.h"
 

@@ -11,7 +11,6 @@
 #ifndef IO_EVQ_H
 #define IO_EVQ_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

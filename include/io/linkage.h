@@ -3,8 +3,6 @@
 #ifndef IO_LINKAGE_H
 #define IO_LINKAGE_H
 
-#include <stdbool.h>
-
 /* True in the program of `make release`, which loads no library or module of the host. */
 bool linkage_is_static(void);
 

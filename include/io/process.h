@@ -3,8 +3,6 @@
 #ifndef IO_PROCESS_H
 #define IO_PROCESS_H
 
-#include <stdbool.h>
-
 /* A zombie isn't alive. In a container without an init process, a zombie can stay for good. */
 bool process_is_alive(long pid);
 bool process_is_suspended(long pid);

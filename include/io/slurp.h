@@ -9,7 +9,6 @@
 #ifndef IO_SLURP_H
 #define IO_SLURP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct err;

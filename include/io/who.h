@@ -7,8 +7,6 @@
 #ifndef IO_WHO_H
 #define IO_WHO_H
 
-#include <stdbool.h>
-
 struct record_who;
 
 /* Fills all of it; record_who_fini. */

@@ -7,7 +7,6 @@
 #ifndef WIRE_API_H
 #define WIRE_API_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -19,7 +19,6 @@
 #ifndef WIRE_BUF_H
 #define WIRE_BUF_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

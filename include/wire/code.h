@@ -10,7 +10,6 @@
 #ifndef WIRE_CODE_H
 #define WIRE_CODE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/cluster/error_codes.h"

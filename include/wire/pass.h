@@ -29,7 +29,7 @@ struct wire_pass {
 	enum wire_api api;
 	int16_t version;
 	struct wire_flat kinds[WIRE_KINDS_MAX];
-	_Alignas(max_align_t) char scratch[WIRE_ELEMENT_MAX_BYTES]; /* the first pass writes here */
+	alignas(max_align_t) char scratch[WIRE_ELEMENT_MAX_BYTES]; /* the first pass writes here */
 };
 
 /* Room for the next element of a kind, zeroed in the second pass; in the first one a scratch that the

@@ -91,8 +91,7 @@ struct background *background_start(background_fn *work, const void *ctx)
 
 	bg->fd = -1;
 	strbuf_init(&bg->out);
-	if (BACKGROUND_FORKS)
-		start_child(bg, work, ctx);
+	start_child(bg, work, ctx);
 	if (!bg->reader) {
 		work(ctx, &bg->out);
 		bg->is_whole = true;

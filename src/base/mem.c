@@ -12,7 +12,7 @@
 #include <stdalign.h>
 #include <stdarg.h>
 #include <stdatomic.h>
-#include <stdbool.h>
+#include <stdckdint.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -50,7 +50,7 @@ struct arena {
 
 static _Atomic(mem_words_fn) mem_words;
 static atomic_flag mem_is_ending = ATOMIC_FLAG_INIT;
-static _Thread_local bool mem_ends_here;
+static thread_local bool mem_ends_here;
 
 static void mem_say(const char *text)
 {
@@ -72,7 +72,7 @@ static void mem_enter_end(void)
 	mem_ends_here = true;
 }
 
-static _Noreturn void mem_exhausted(size_t size)
+[[noreturn]] static void mem_exhausted(size_t size)
 {
 	char text[64];
 	mem_words_fn words;
@@ -95,7 +95,7 @@ static size_t mem_times(size_t n, size_t size)
 {
 	size_t total;
 
-	if (__builtin_mul_overflow(n, size, &total))
+	if (ckd_mul(&total, n, size))
 		mem_exhausted(SIZE_MAX);
 	return total;
 }
@@ -104,7 +104,7 @@ static size_t mem_plus(size_t a, size_t b)
 {
 	size_t total;
 
-	if (__builtin_add_overflow(a, b, &total))
+	if (ckd_add(&total, a, b))
 		mem_exhausted(SIZE_MAX);
 	return total;
 }

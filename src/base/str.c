@@ -6,6 +6,7 @@
 #include "base/str.h"
 
 #include <assert.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -248,8 +249,8 @@ static bool str_read_negative(const char *s, int64_t *out)
 	for (; *s; s++) {
 		if (*s < '0' || *s > '9')
 			return false;
-		if (__builtin_mul_overflow(v, 10, &v) ||
-		    __builtin_sub_overflow(v, *s - '0', &v))
+		if (ckd_mul(&v, v, 10) ||
+		    ckd_sub(&v, v, *s - '0'))
 			return false;
 	}
 	*out = v;
@@ -263,7 +264,7 @@ bool str_to_i64(const char *s, int64_t min, int64_t max, int64_t *out)
 
 	if (!str_read_negative(is_negative ? s + 1 : s, &v))
 		return false;
-	if (!is_negative && __builtin_sub_overflow(0, v, &v))
+	if (!is_negative && ckd_sub(&v, 0, v))
 		return false;
 	if (v < min || v > max)
 		return false;

@@ -2,6 +2,7 @@
 #include "base/units.h"
 
 #include <limits.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -232,7 +233,7 @@ char *units_moment(char out[UNITS_TEXT_MAX], wall_ms at, wall_ms now)
 	char text[UNITS_TEXT_MAX];
 	dur_ms ago;
 
-	if (__builtin_sub_overflow(now.ms, at.ms, &ago))
+	if (ckd_sub(&ago, now.ms, at.ms))
 		ago = now.ms > at.ms ? INT64_MAX : -INT64_MAX;
 	if (at.ms == 0 || (ago <= DAY_MS && ago >= -DAY_MS))
 		return units_clock(out, at);
@@ -302,14 +303,14 @@ static bool units_add_time(const char **s, int64_t *unit_ms, dur_ms *sum)
 		return false;
 	*s = oddchar_skip_blanks(*s);
 	*unit_ms = **s == '\0' && before == 0 ? SECOND_MS : units_read_time_unit(s);
-	if (*unit_ms == 0 || (before > 0 && *unit_ms >= before) || __builtin_mul_overflow(whole, *unit_ms, &ms))
+	if (*unit_ms == 0 || (before > 0 && *unit_ms >= before) || ckd_mul(&ms, whole, *unit_ms))
 		return false;
 	while (digits-- > 0)
 		scale *= 10;
 	/* What is too fine for us must not turn into "never". */
 	if (ms == 0 && part > 0 && part * *unit_ms / scale == 0)
 		return false;
-	return !__builtin_add_overflow(ms, part * *unit_ms / scale, &ms) && !__builtin_add_overflow(*sum, ms, sum);
+	return !ckd_add(&ms, ms, part * *unit_ms / scale) && !ckd_add(sum, *sum, ms);
 }
 
 bool units_parse_dur(const char *s, dur_ms *out)
@@ -368,7 +369,7 @@ static bool units_read_thousands(const char **s, size_t first_digits, int64_t *w
 		++*s;
 		if (!units_read_digits(s, 3, &group, &digits) || digits != 3)
 			return false;
-		if (__builtin_mul_overflow(*whole, 1000, whole) || __builtin_add_overflow(*whole, group, whole))
+		if (ckd_mul(whole, *whole, 1000) || ckd_add(whole, *whole, group))
 			return false;
 	}
 	return n_groups >= 2;
@@ -391,8 +392,8 @@ bool units_parse_bytes(const char *s, int64_t *out)
 		return false;
 	while (digits-- > 0)
 		scale *= 10;
-	if (__builtin_mul_overflow(whole, unit, &bytes) ||
-	    __builtin_add_overflow(bytes, part * unit / scale, &bytes))
+	if (ckd_mul(&bytes, whole, unit) ||
+	    ckd_add(&bytes, bytes, part * unit / scale))
 		return false;
 	*out = bytes;
 	return true;

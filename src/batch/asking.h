@@ -7,8 +7,6 @@
 #ifndef BATCH_ASKING_H
 #define BATCH_ASKING_H
 
-#include <stdbool.h>
-
 #include "app/session/session.h"
 #include "base/err.h"
 

@@ -54,7 +54,7 @@ static struct {
 	} counts[WIRE_APIS], *count;
 } sv = { .an = { .prefix = "bench-", .topics = 2000, .partitions = 25, .rf = 3, .brokers = 3 } };
 
-static _Noreturn void die(const char *what)
+[[noreturn]] static void die(const char *what)
 {
 	fprintf(stderr, "mdserve: %s\n", what);
 	exit(1);

@@ -10,7 +10,6 @@
  * own resolving of the host list on every turn of its loop as it is by default.
  */
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

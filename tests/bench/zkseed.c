@@ -20,7 +20,6 @@
  */
 #include <pthread.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <unistd.h>
 #include <zookeeper/zookeeper.h>
@@ -41,7 +40,7 @@ static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
 static bool is_up;
 static int in_flight;
 
-__attribute__((format(printf, 1, 2))) static _Noreturn void die(const char *fmt, ...)
+[[noreturn, gnu::format(printf, 1, 2)]] static void die(const char *fmt, ...)
 {
 	va_list ap;
 

@@ -11,7 +11,6 @@
 #include <malloc.h>
 #include <poll.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <unistd.h>
 
 #include "base/err.h"

@@ -20,7 +20,7 @@ export top_srcdir=$top
 
 mkdir -p "$here"
 [ -f "$here/Makefile" ] ||
-    (cd "$here" && "$top/configure" --enable-fuzz --enable-asan CC=clang CFLAGS='-g -O2' >configure.out)
+    (cd "$here" && "$top/configure" --enable-fuzz --enable-asan CC=clang-22 CFLAGS='-g -O2' >configure.out)
 declare -A program_of
 all=
 for program in $programs; do

@@ -3,7 +3,6 @@
 #ifndef TESTS_SAID_H
 #define TESTS_SAID_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/cluster/event.h"

@@ -6,7 +6,6 @@
  */
 #include "tests/lib/unit.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>

@@ -3,7 +3,6 @@
 #ifndef TESTS_LIB_VECTORS_H
 #define TESTS_LIB_VECTORS_H
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

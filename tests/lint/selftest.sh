@@ -25,7 +25,7 @@ cp old.c tests/new.c
 ok 'a fault in a new C file fails' fails_with 'new.c.*misc-redundant-expression'
 cp loose.c tests/new.c
 ok "a new C file that isn't formatted fails" fails_with 'new.c.*clang-format'
-clang-format -i tests/new.c
+clang-format-22 -i tests/new.c
 ok '... and passes after clang-format' scripts/lint
 rm tests/new.c
 install old.sh scripts/new

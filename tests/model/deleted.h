@@ -3,7 +3,6 @@
 #ifndef TESTS_DELETED_H
 #define TESTS_DELETED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/deletion/deletion.h"

@@ -3,8 +3,6 @@
 #ifndef TESTS_TOLD_H
 #define TESTS_TOLD_H
 
-#include <stdbool.h>
-
 #include "base/str.h"
 #include "core/problems/problems.h"
 

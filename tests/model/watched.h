@@ -3,7 +3,6 @@
 #ifndef TESTS_WATCHED_H
 #define TESTS_WATCHED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct cluster;

@@ -80,7 +80,7 @@ static struct {
 	size_t n_in;
 } co;
 
-static _Noreturn void die(const char *what)
+[[noreturn]] static void die(const char *what)
 {
 	fprintf(stderr, "controller: %s\n", what);
 	exit(1);

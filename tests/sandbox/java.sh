@@ -14,6 +14,18 @@ readonly stock_jvm=(-server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:MaxInlineLe
      -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true)
 stock=no
 
+# jdk_tool NAME: prints the path of `java` or `javac` for this Kafka version. Kafka 4 runs on the JDK in
+# PATH. Older versions get Debian's JDK, because their SASL calls a method that fails since Java 24.
+jdk_tool()
+{
+    local debian=/usr/lib/jvm/default-java/bin
+    if ! kafka_at_least 4 0 && [ -x "$debian/javac" ]; then
+        printf '%s\n' "$debian/$1"
+    else
+        command -v "$1"
+    fi
+}
+
 # classes: the folder with our compiled helpers for this Kafka version.
 classes()
 {
@@ -27,7 +39,7 @@ classes()
         [ "$kafka" != 4.4.0 ] || sources+=("$here/NewConsumers.java")
         mkdir -p "$kafops_cache/classes"
         new=$(mktemp -d "$kafops_cache/classes/.new.XXXXXX")
-        kafops_quietly javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \
+        kafops_quietly "$(jdk_tool javac)" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \
             -nowarn -Xlint:none -proc:none -cp "$jars/*" -d "$new" "${sources[@]}"
         chmod 755 "$new"
         mv -T "$new" "$name" 2>/dev/null || rm -rf "$new"    # another one was faster
@@ -46,12 +58,13 @@ archive()
 # the class path: only so the archive is of use.
 java_command()
 {
-    local jars classes
+    local jars classes java
+    java=$(jdk_tool java)
     jars=$(jars "$kafka")
     classes=$(classes "$jars")
-    command=(java "${jvm[@]}")
+    command=("$java" "${jvm[@]}")
     [ ! -f "$(archive)" ] || command+=("-XX:SharedArchiveFile=$(archive)")
-    [ "$stock" = no ] || command=(java "${stock_jvm[@]}")
+    [ "$stock" = no ] || command=("$java" "${stock_jvm[@]}")
     command+=(-cp "$jars/*:$classes" "$@")
 }
 

@@ -135,7 +135,7 @@ verb_prepare()
     ! is_among "$kafka" "$kafka_versions" || kraft=no
     jars=$(jars "$kafka")
     classes "$jars" >/dev/null
-    [ ! "$(archive)" -nt "$(readlink -f "$(command -v java)")" ] || [ "$jars" -nt "$(archive)" ] || return 0
+    [ ! "$(archive)" -nt "$(readlink -f "$(jdk_tool java)")" ] || [ "$jars" -nt "$(archive)" ] || return 0
     say "Kafka $kafka: preparing fast starts (once)"
     rm -f "$(archive)"
     dir=$(mktemp -d)

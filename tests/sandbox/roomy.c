@@ -7,7 +7,6 @@
 #define _GNU_SOURCE
 #endif
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>

@@ -9,7 +9,6 @@
 #undef _FORTIFY_SOURCE
 #include <fcntl.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>

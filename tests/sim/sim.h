@@ -14,7 +14,6 @@
 #define TESTS_SIM_SIM_H
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -18,7 +18,7 @@ tests_tools_zkstat_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
 
 # Libraries for LD_PRELOAD, so without the sanitizers.
 test_programs += tests/tools/jitter.so tests/tools/slowdisk.so
-PRELOAD_CFLAGS = -std=gnu11 $(WARN_CFLAGS) -fPIC
+PRELOAD_CFLAGS = -std=gnu23 $(WARN_CFLAGS) -fPIC
 tests_tools_jitter_so_SOURCES = tests/tools/jitter.c
 tests_tools_jitter_so_CFLAGS = $(PRELOAD_CFLAGS) -U_FORTIFY_SOURCE
 tests_tools_jitter_so_LDFLAGS = -shared

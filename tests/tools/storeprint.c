@@ -10,7 +10,6 @@
  * the status is 1). Into FOLDER it writes trust.pem, chain.pem and key.pem,
  * the key as it is: never for a key that matters.
  */
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

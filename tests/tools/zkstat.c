@@ -8,7 +8,6 @@
  *                                         mtime, or when it was found missing (looked at every 5 ms)
  */
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>

@@ -6,7 +6,6 @@
 #ifndef UI_CONSOLE_CONSOLE_H
 #define UI_CONSOLE_CONSOLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

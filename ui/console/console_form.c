@@ -7,7 +7,7 @@
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/term.h"
 
-_Static_assert((int)FORM_TEXT_MAX == (int)LINEEDIT_MAX, "a field of Start holds a whole line");
+static_assert((int)FORM_TEXT_MAX == (int)LINEEDIT_MAX, "a field of Start holds a whole line");
 
 /* ---- the cursor ---- */
 

@@ -6,7 +6,6 @@
 #ifndef UI_CONSOLE_EXPORT_H
 #define UI_CONSOLE_EXPORT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct cell;

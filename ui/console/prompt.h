@@ -7,7 +7,6 @@
 #ifndef UI_CONSOLE_PROMPT_H
 #define UI_CONSOLE_PROMPT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef UI_CONSOLE_TABS_H
 #define UI_CONSOLE_TABS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "ui/terminal/keymap.h"

@@ -11,7 +11,6 @@
 #ifndef UI_TERMINAL_CANVAS_H
 #define UI_TERMINAL_CANVAS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "view/list/cell.h"

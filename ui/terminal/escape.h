@@ -12,7 +12,6 @@
 #ifndef UI_TERMINAL_ESCAPE_H
 #define UI_TERMINAL_ESCAPE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

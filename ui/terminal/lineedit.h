@@ -7,7 +7,6 @@
 #ifndef UI_TERMINAL_LINEEDIT_H
 #define UI_TERMINAL_LINEEDIT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

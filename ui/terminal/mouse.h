@@ -10,7 +10,6 @@
 #ifndef UI_TERMINAL_MOUSE_H
 #define UI_TERMINAL_MOUSE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

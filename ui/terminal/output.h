@@ -7,7 +7,6 @@
 #ifndef UI_TERMINAL_OUTPUT_H
 #define UI_TERMINAL_OUTPUT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Without such a file, standard output stays the terminal. */

@@ -8,7 +8,6 @@
 #ifndef UI_TERMINAL_PASTE_H
 #define UI_TERMINAL_PASTE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -18,7 +18,6 @@
 #ifndef UI_TERMINAL_TERM_H
 #define UI_TERMINAL_TERM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

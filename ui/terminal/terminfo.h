@@ -6,8 +6,6 @@
 #ifndef UI_TERMINAL_TERMINFO_H
 #define UI_TERMINAL_TERMINFO_H
 
-#include <stdbool.h>
-
 /* Lets curses find our own description of the terminal in place of the host's; false: there is none of that name. */
 bool terminfo_use_own(const char *name);
 /* Takes it back: the environment is as before, for programs that we start. What curses has read stays. */

@@ -7,8 +7,6 @@
 #ifndef UI_VIEWS_HELP_H
 #define UI_VIEWS_HELP_H
 
-#include <stdbool.h>
-
 #include "ui/views/screen.h"
 
 extern const struct view_type help_page;

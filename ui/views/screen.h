@@ -10,7 +10,6 @@
 #ifndef UI_VIEWS_SCREEN_H
 #define UI_VIEWS_SCREEN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -13,7 +13,6 @@
 #ifndef UI_VIEWS_TABLEWIN_H
 #define UI_VIEWS_TABLEWIN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef APP_SESSION_SESSION_H
 #define APP_SESSION_SESSION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "app/options.h"

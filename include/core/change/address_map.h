@@ -6,7 +6,6 @@
 #ifndef CORE_CHANGE_ADDRESS_MAP_H
 #define CORE_CHANGE_ADDRESS_MAP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct appraisal;

@@ -14,7 +14,6 @@
 #ifndef CORE_CHANGE_RECORD_H
 #define CORE_CHANGE_RECORD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef CORE_CLUSTER_APPRAISAL_H
 #define CORE_CLUSTER_APPRAISAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

@@ -6,8 +6,6 @@
 #ifndef CORE_CLUSTER_BEHAVIOUR_H
 #define CORE_CLUSTER_BEHAVIOUR_H
 
-#include <stdbool.h>
-
 #include "core/cluster/types/ids.h"
 
 struct broker;

@@ -9,7 +9,6 @@
 #ifndef CORE_CLUSTER_CLUSTER_H
 #define CORE_CLUSTER_CLUSTER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

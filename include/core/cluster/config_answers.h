@@ -3,8 +3,6 @@
 #ifndef CORE_CLUSTER_CONFIG_ANSWERS_H
 #define CORE_CLUSTER_CONFIG_ANSWERS_H
 
-#include <stdbool.h>
-
 #include "base/units.h"
 #include "core/cluster/types/config.h"
 

@@ -7,7 +7,6 @@
 #ifndef CORE_CLUSTER_DISKS_H
 #define CORE_CLUSTER_DISKS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

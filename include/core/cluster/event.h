@@ -15,7 +15,6 @@
 #ifndef CORE_CLUSTER_EVENT_H
 #define CORE_CLUSTER_EVENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

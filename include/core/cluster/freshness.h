@@ -9,8 +9,6 @@
 #ifndef CORE_CLUSTER_FRESHNESS_H
 #define CORE_CLUSTER_FRESHNESS_H
 
-#include <stdbool.h>
-
 #include "base/units.h"
 
 struct broker;

@@ -18,7 +18,6 @@
 #ifndef CORE_CLUSTER_HEALTH_H
 #define CORE_CLUSTER_HEALTH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "core/cluster/cluster.h"

@@ -10,7 +10,6 @@
 #ifndef CORE_CLUSTER_HISTORY_H
 #define CORE_CLUSTER_HISTORY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef CORE_CLUSTER_IDENTITY_H
 #define CORE_CLUSTER_IDENTITY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { TOPIC_ID_LENGTH = 22, IDENTITY_TEXT_MAX = 24 };

@@ -6,7 +6,6 @@
 #ifndef CORE_CLUSTER_OUTCOME_H
 #define CORE_CLUSTER_OUTCOME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CORE_CLUSTER_QUORUM_H
 #define CORE_CLUSTER_QUORUM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

@@ -3,7 +3,6 @@
 #ifndef CORE_CLUSTER_RATE_GAUGE_H
 #define CORE_CLUSTER_RATE_GAUGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/units.h"

@@ -6,7 +6,6 @@
 #ifndef CORE_CLUSTER_TOOL_COMMAND_H
 #define CORE_CLUSTER_TOOL_COMMAND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct arena;

@@ -8,7 +8,6 @@
 #ifndef CORE_CLUSTER_TRAFFIC_ANSWER_H
 #define CORE_CLUSTER_TRAFFIC_ANSWER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -13,7 +13,6 @@
 #ifndef CORE_DELETION_DELETION_H
 #define CORE_DELETION_DELETION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef CORE_HARM_HARM_H
 #define CORE_HARM_HARM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct err;

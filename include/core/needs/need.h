@@ -8,8 +8,6 @@
 #ifndef CORE_NEEDS_NEED_H
 #define CORE_NEEDS_NEED_H
 
-#include <stdbool.h>
-
 #include "core/cluster/polls.h"
 
 enum {

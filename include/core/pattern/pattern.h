@@ -8,7 +8,6 @@
 #ifndef CORE_PATTERN_PATTERN_H
 #define CORE_PATTERN_PATTERN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct err;

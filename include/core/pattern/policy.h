@@ -7,7 +7,6 @@
 #ifndef CORE_PATTERN_POLICY_H
 #define CORE_PATTERN_POLICY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

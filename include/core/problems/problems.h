@@ -19,7 +19,6 @@
 #ifndef CORE_PROBLEMS_PROBLEMS_H
 #define CORE_PROBLEMS_PROBLEMS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

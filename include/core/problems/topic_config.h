@@ -3,8 +3,6 @@
 #ifndef CORE_PROBLEMS_TOPIC_CONFIG_H
 #define CORE_PROBLEMS_TOPIC_CONFIG_H
 
-#include <stdbool.h>
-
 struct strbuf;
 
 /* False only if Kafka 2.4.1, 2.8.2 and 3.9.1 all reject the value (LogConfig.fromProps). */

@@ -10,7 +10,6 @@
 #ifndef CORE_PROBLEMS_UNDER_CAUSE_H
 #define CORE_PROBLEMS_UNDER_CAUSE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CORE_REASSIGN_MEASURES_H
 #define CORE_REASSIGN_MEASURES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

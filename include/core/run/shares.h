@@ -3,7 +3,6 @@
 #ifndef CORE_RUN_SHARES_H
 #define CORE_RUN_SHARES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

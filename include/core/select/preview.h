@@ -11,7 +11,6 @@
 #ifndef CORE_SELECT_PREVIEW_H
 #define CORE_SELECT_PREVIEW_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -27,7 +27,6 @@
 #ifndef CORE_SETTINGS_CLIENT_CONFIG_H
 #define CORE_SETTINGS_CLIENT_CONFIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/secret.h"

@@ -8,8 +8,6 @@
 #ifndef CORE_SETTINGS_CONFIG_KEYS_H
 #define CORE_SETTINGS_CONFIG_KEYS_H
 
-#include <stdbool.h>
-
 enum setting {
 	SETTING_NONE, /* known, but without meaning here */
 	SETTING_BOOTSTRAP, SETTING_CLIENT_ID, SETTING_REQUEST_TIMEOUT, SETTING_PROTOCOL,

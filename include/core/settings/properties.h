@@ -18,7 +18,6 @@
 #ifndef CORE_SETTINGS_PROPERTIES_H
 #define CORE_SETTINGS_PROPERTIES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CORE_SETTINGS_ROUTE_H
 #define CORE_SETTINGS_ROUTE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/settings/servers.h"

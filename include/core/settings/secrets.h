@@ -6,8 +6,6 @@
 #ifndef CORE_SETTINGS_SECRETS_H
 #define CORE_SETTINGS_SECRETS_H
 
-#include <stdbool.h>
-
 /* The text has a login, a private key, or NAME=VALUE with the name of a secret. */
 bool text_has_secret(const char *text);
 /* By its name or by its value. */

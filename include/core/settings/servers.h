@@ -8,7 +8,6 @@
 #ifndef CORE_SETTINGS_SERVERS_H
 #define CORE_SETTINGS_SERVERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct err;

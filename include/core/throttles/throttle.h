@@ -17,7 +17,6 @@
 #ifndef CORE_THROTTLES_THROTTLE_H
 #define CORE_THROTTLES_THROTTLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef CORE_ZOOKEEPER_ZKCONSUMERS_H
 #define CORE_ZOOKEEPER_ZKCONSUMERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A node /consumers/GROUP/offsets/TOPIC. */

@@ -14,7 +14,6 @@
 #ifndef CORE_ZOOKEEPER_ZKDATA_H
 #define CORE_ZOOKEEPER_ZKDATA_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

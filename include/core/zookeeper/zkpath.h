@@ -7,7 +7,6 @@
 #ifndef CORE_ZOOKEEPER_ZKPATH_H
 #define CORE_ZOOKEEPER_ZKPATH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -15,7 +15,6 @@
 #ifndef IO_FILES_CONFIG_H
 #define IO_FILES_CONFIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct err;

@@ -14,7 +14,6 @@
 #ifndef IO_FILES_JOURNAL_H
 #define IO_FILES_JOURNAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

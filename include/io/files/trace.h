@@ -37,7 +37,6 @@
 #ifndef IO_FILES_TRACE_H
 #define IO_FILES_TRACE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

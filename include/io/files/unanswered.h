@@ -22,7 +22,6 @@
 #define IO_FILES_UNANSWERED_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

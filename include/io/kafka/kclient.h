@@ -11,7 +11,6 @@
 #ifndef IO_KAFKA_KCLIENT_H
 #define IO_KAFKA_KCLIENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

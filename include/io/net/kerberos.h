@@ -8,8 +8,6 @@
 #ifndef IO_NET_KERBEROS_H
 #define IO_NET_KERBEROS_H
 
-#include <stdbool.h>
-
 struct err;
 
 /* Fails with ERR_UNSUPPORTED in the static program, or if the host lacks the library. */

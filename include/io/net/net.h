@@ -20,7 +20,6 @@
 #ifndef IO_NET_NET_H
 #define IO_NET_NET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

@@ -6,7 +6,6 @@
 #ifndef IO_NET_NET_TLS_H
 #define IO_NET_NET_TLS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

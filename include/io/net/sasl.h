@@ -16,7 +16,6 @@
 #ifndef IO_NET_SASL_H
 #define IO_NET_SASL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

@@ -11,8 +11,6 @@
 #ifndef IO_NET_SASL_FIRST_H
 #define IO_NET_SASL_FIRST_H
 
-#include <stdbool.h>
-
 #include "base/units.h"
 
 struct client_login;

@@ -10,8 +10,6 @@
 #ifndef IO_NET_SASL_KERBEROS_H
 #define IO_NET_SASL_KERBEROS_H
 
-#include <stdbool.h>
-
 struct client_login;
 struct err;
 

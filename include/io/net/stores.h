@@ -24,7 +24,6 @@
 #ifndef IO_NET_STORES_H
 #define IO_NET_STORES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/secret.h"

@@ -11,7 +11,6 @@
 #ifndef IO_POLLS_HINT_H
 #define IO_POLLS_HINT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/units.h"

@@ -3,8 +3,6 @@
 #ifndef IO_POLLS_NEEDS_H
 #define IO_POLLS_NEEDS_H
 
-#include <stdbool.h>
-
 #include "core/cluster/polls.h"
 
 struct broker_address {

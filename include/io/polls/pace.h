@@ -3,7 +3,6 @@
 #ifndef IO_POLLS_PACE_H
 #define IO_POLLS_PACE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

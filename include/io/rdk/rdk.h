@@ -14,7 +14,6 @@
 #ifndef IO_RDK_RDK_H
 #define IO_RDK_RDK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

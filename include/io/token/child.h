@@ -3,8 +3,6 @@
 #ifndef IO_TOKEN_CHILD_H
 #define IO_TOKEN_CHILD_H
 
-#include <stdbool.h>
-
 struct err;
 struct secret;
 struct strbuf;

@@ -7,8 +7,6 @@
 #ifndef IO_TOKEN_HTTP_H
 #define IO_TOKEN_HTTP_H
 
-#include <stdbool.h>
-
 #include "base/secret.h"
 
 struct client_token_server;

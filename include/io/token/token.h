@@ -13,8 +13,6 @@
 #ifndef IO_TOKEN_TOKEN_H
 #define IO_TOKEN_TOKEN_H
 
-#include <stdbool.h>
-
 #include "base/secret.h"
 #include "base/units.h"
 

@@ -13,7 +13,6 @@
 #ifndef IO_ZOOKEEPER_ZK_H
 #define IO_ZOOKEEPER_ZK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -16,7 +16,6 @@
 #ifndef IO_ZOOKEEPER_ZK_WRITE_H
 #define IO_ZOOKEEPER_ZK_WRITE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct err;

@@ -7,7 +7,6 @@
 #ifndef VIEW_CHANGES_APPRAISAL_TEXT_H
 #define VIEW_CHANGES_APPRAISAL_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/units.h"

@@ -3,7 +3,6 @@
 #ifndef VIEW_CHANGES_JOURNAL_VIEWS_H
 #define VIEW_CHANGES_JOURNAL_VIEWS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef VIEW_LIST_CELL_H
 #define VIEW_LIST_CELL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -18,7 +18,6 @@
 #ifndef VIEW_LIST_QUERY_H
 #define VIEW_LIST_QUERY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -12,7 +12,6 @@
 #ifndef VIEW_LIST_TABLE_H
 #define VIEW_LIST_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

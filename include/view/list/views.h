@@ -17,7 +17,7 @@ enum {
 	PLACES
 };
 
-_Static_assert(PLACES <= 62, "a set of places is a uint64_t, and ui needs the two highest bits");
+static_assert(PLACES <= 62, "a set of places is a uint64_t, and ui needs the two highest bits");
 
 enum {
 #define LIST(id, type, title, words) IN_##id = UINT64_C(1) << PLACE_##id,

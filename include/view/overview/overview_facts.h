@@ -7,7 +7,6 @@
 #ifndef VIEW_OVERVIEW_OVERVIEW_FACTS_H
 #define VIEW_OVERVIEW_OVERVIEW_FACTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

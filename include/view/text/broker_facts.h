@@ -6,8 +6,6 @@
 #ifndef VIEW_TEXT_BROKER_FACTS_H
 #define VIEW_TEXT_BROKER_FACTS_H
 
-#include <stdbool.h>
-
 #include "core/cluster/cluster.h"
 
 struct arena;

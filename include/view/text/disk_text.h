@@ -7,7 +7,6 @@
 #ifndef VIEW_TEXT_DISK_TEXT_H
 #define VIEW_TEXT_DISK_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/cluster/cluster.h"

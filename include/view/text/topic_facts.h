@@ -6,7 +6,6 @@
 #ifndef VIEW_TEXT_TOPIC_FACTS_H
 #define VIEW_TEXT_TOPIC_FACTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,8 +6,6 @@
 #ifndef BATCH_CHANGES_DELETION_ITEM_H
 #define BATCH_CHANGES_DELETION_ITEM_H
 
-#include <stdbool.h>
-
 #include "base/json.h"
 #include "base/units.h"
 

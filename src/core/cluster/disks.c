@@ -2,6 +2,7 @@
 #include "core/cluster/disks.h"
 
 #include <assert.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -184,7 +185,7 @@ int64_t disk_bytes_plus(int64_t a, int64_t b)
 {
 	int64_t sum;
 
-	return __builtin_add_overflow(a, b > 0 ? b : 0, &sum) ? INT64_MAX : sum;
+	return ckd_add(&sum, a, b > 0 ? b : 0) ? INT64_MAX : sum;
 }
 
 static void sum_up(struct disks *ds)

@@ -47,7 +47,7 @@ static const struct default_rule {
 #include "core/configs/defaults.def"
 };
 
-_Static_assert(DEFAULTS < 64, "a set has a bit for each setting, and one for DEFAULTS");
+static_assert(DEFAULTS < 64, "a set has a bit for each setting, and one for DEFAULTS");
 
 struct broker_values {
 	int32_t id;

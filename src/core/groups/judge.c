@@ -404,7 +404,7 @@ struct group_rates group_rates_of(const struct consumer_group *gr)
 	const struct group_sample *v = gr->samples;
 
 	if (gr->n_samples < 2)
-		return (struct group_rates){ false };
+		return (struct group_rates){};
 	size_t to = gr->n_samples - 1;
 
 	while (!shows_progress(gr, to) && v[gr->n_samples - 1].at.ms - v[to].at.ms < window)

@@ -6,7 +6,6 @@
 #ifndef CORE_PATTERN_PATTERN_READ_H
 #define CORE_PATTERN_PATTERN_READ_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct err;

@@ -2,6 +2,7 @@
 /* Adds, removes and changes the replica of one broker in some rows. */
 #include "core/reassign/plan_cell.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -161,7 +162,7 @@ static const char *choose_dir(
 		return NULL;
 	int64_t bytes = plan_partition_bytes(ed->cl, tp, pt);
 
-	if (__builtin_add_overflow(best->peak, bytes > 0 ? bytes : 1, &best->peak))
+	if (ckd_add(&best->peak, best->peak, bytes > 0 ? bytes : 1))
 		best->peak = INT64_MAX;
 	return best->path;
 }

@@ -17,7 +17,6 @@
 #ifndef CORE_SETTINGS_JAAS_H
 #define CORE_SETTINGS_JAAS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/secret.h"

@@ -3,7 +3,6 @@
 #ifndef CORE_SETTINGS_SPAN_H
 #define CORE_SETTINGS_SPAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 

@@ -2,8 +2,6 @@
 /* Adds, reads and removes the mark of a temporary rate. */
 #include "core/throttles/rate_mark.h"
 
-#include <stdbool.h>
-
 enum { KB = 1000, KIB = 1024, COMMON_FACTOR = 8, BARRIER_BYTES = 2 };
 
 static bool is_round(int64_t rate)

@@ -9,7 +9,6 @@
 #ifndef CORE_ZOOKEEPER_ZKDATA_READ_H
 #define CORE_ZOOKEEPER_ZKDATA_READ_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

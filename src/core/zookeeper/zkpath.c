@@ -90,7 +90,7 @@ static bool is_name(const char *name)
 	       strcmp(name, ".") != 0 && strcmp(name, "..") != 0;
 }
 
-_Static_assert(ZKPATH_MAX > ZNODE_NAME_MAX + 100, "every path fits");
+static_assert(ZKPATH_MAX > ZNODE_NAME_MAX + 100, "every path fits");
 
 bool zkpath_build(char out[ZKPATH_MAX], enum zkpath_kind kind, const char *name, int32_t id)
 {

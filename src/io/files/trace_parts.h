@@ -3,7 +3,6 @@
 #ifndef IO_FILES_TRACE_PARTS_H
 #define IO_FILES_TRACE_PARTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/json.h"

@@ -6,8 +6,6 @@
 #ifndef IO_FILES_WORDING_H
 #define IO_FILES_WORDING_H
 
-#include <stdbool.h>
-
 struct conn_info;
 struct link_info;
 

@@ -21,7 +21,6 @@
 #ifndef IO_KAFKA_KCONN_H
 #define IO_KAFKA_KCONN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

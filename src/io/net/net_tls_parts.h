@@ -6,7 +6,6 @@
 #include <openssl/ssl.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #include "base/err.h"
 #include "core/settings/zkconnect.h"

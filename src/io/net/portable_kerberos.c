@@ -62,7 +62,7 @@ const char *kerberos_library(void)
 	static unsigned char name##_bytes[] = { __VA_ARGS__ }; \
 	static gss_OID_desc name##_oid = { .length = sizeof(name##_bytes), \
 		.elements = name##_bytes }; \
-	__typeof__(name) name = &name##_oid
+	typeof(name) name = &name##_oid
 
 #define MIT_GSSAPI 0x2a, 0x86, 0x48, 0x86, 0xf7, 0x12, 1, 2 /* 1.2.840.113554.1.2 */
 
@@ -82,7 +82,7 @@ static void *find_function(const char *name)
 
 /* The body of a function that calls the library's function of the same name. */
 #define FORWARD(name, ...) \
-	__typeof__(name) *function = find_function(#name); \
+	typeof(name) *function = find_function(#name); \
 	return function ? function(__VA_ARGS__) : GSS_S_UNAVAILABLE
 
 OM_uint32 gss_acquire_cred(OM_uint32 *minor, gss_name_t name, OM_uint32 wanted_time,

@@ -6,7 +6,6 @@
 #ifndef IO_NET_SOCKS_H
 #define IO_NET_SOCKS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -135,7 +135,7 @@ static const struct md_topic *find_faulty(const struct metadata *md)
 /* A topic with a short ISR is always among them, so that no other source can hide the fault. */
 static void choose_sample(struct source_check *source, const struct metadata *md)
 {
-	const char *names[POLL_SUBJECTS_MAX];
+	const char *names[POLL_SUBJECTS_MAX] = {};
 	const struct md_topic *faulty = find_faulty(md);
 	uint32_t step = sample_step(md), room = SAMPLE_PARTITIONS;
 	size_t n_chosen = 0, n_named = 0;

@@ -31,7 +31,7 @@ enum { PEM_FILES = 3 };
 	F(easy_cleanup) \
 	F(slist_append) \
 	F(slist_free_all)
-#define DECLARE(name) __typeof__(curl_##name) *(name);
+#define DECLARE(name) typeof(curl_##name) *(name);
 #define LOAD(name) &&(curl.name = dlsym(library, "curl_" #name))
 
 static struct {

@@ -16,7 +16,6 @@
 #ifndef IO_ZOOKEEPER_ZK_WATCH_H
 #define IO_ZOOKEEPER_ZK_WATCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef VIEW_CHANGES_JOURNAL_WORDING_H
 #define VIEW_CHANGES_JOURNAL_WORDING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "view/list/names.h"

@@ -530,7 +530,7 @@ static const struct line_def line_defs[] = {
 	{ "dirs", "Log dirs", line_dirs, RANK_REPEATED, LINES_THAT_WARN },
 	{ "truths", "Other problems", line_problems, RANK_ACTIVE, 0 },
 };
-_Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");
+static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");
 
 struct overview_look overview_look_of(const struct view *view, const struct overview_sums *sums)
 {

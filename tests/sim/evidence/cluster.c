@@ -92,6 +92,8 @@ static void advance_cache(struct history *history, int broker)
 {
 	struct true_cluster *cluster = &history->cluster;
 	const struct true_state *state = true_now(cluster);
+
+	assert(broker != NOBODY);
 	int64_t lag = state->lagging & bit(broker) ? cluster->lag : cluster->usual_lag[broker];
 
 	if (!((state->frozen | state->cut_off) & bit(broker)))

@@ -127,7 +127,7 @@ static bool run_seeds(int n, int first, bool is_traced)
 	return !n_failed;
 }
 
-static _Noreturn void usage(void)
+[[noreturn]] static void usage(void)
 {
 	fputs("usage: simruns scenarios ROUNDS         run each scenario at each moment\n"
 	      "       simruns scenario NUMBER VARIANT  trace one of these runs\n"

@@ -28,7 +28,6 @@ static void the_output_is_whole_and_of_the_moment_of_the_start(void **state)
 	background_free(&bg);
 }
 
-#if BACKGROUND_FORKS
 static void never_end(const void *ctx, struct strbuf *out)
 {
 	pause();
@@ -54,16 +53,13 @@ static void a_killed_child_has_no_output(void **state)
 	assert_null(background_wait(bg));
 	background_free(&bg);
 }
-#endif
 
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_output_is_whole_and_of_the_moment_of_the_start),
-#if BACKGROUND_FORKS
 		cmocka_unit_test(endless_work_can_be_ended),
 		cmocka_unit_test(a_killed_child_has_no_output),
-#endif
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -7,7 +7,6 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -275,7 +274,7 @@ static void arena_hands_out_aligned_cleared_memory(void **state)
 		for (size_t size = 1; size < 300; size++) {
 			unsigned char *p = arena_alloc(ar, size);
 
-			assert_int_equal((uintptr_t)p % _Alignof(max_align_t), 0);
+			assert_int_equal((uintptr_t)p % alignof(max_align_t), 0);
 			for (size_t i = 0; i < size; i++)
 				assert_int_equal(p[i], 0);
 			memset(p, 0xee, size);

@@ -7,7 +7,6 @@
 #ifndef CORE_CLUSTER_TYPES_IDS_H
 #define CORE_CLUSTER_TYPES_IDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -184,7 +184,7 @@ const struct run_field run_fields[] = {
 	{ 0 },
 };
 
-_Static_assert(array_length(run_fields) <= 64, "the reader has one bit for each field");
+static_assert(array_length(run_fields) <= 64, "the reader has one bit for each field");
 
 /*
  * The UI thread writes the file before each request, and calls of strbuf and printf would take most
