@@ -9,7 +9,6 @@
 #include "base/mem.h"
 
 #include <assert.h>
-#include <stdalign.h>
 #include <stdarg.h>
 #include <stdatomic.h>
 #include <stdckdint.h>
