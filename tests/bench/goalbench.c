@@ -161,7 +161,7 @@ static struct fixture_plan *describe(struct trial *tr, bool is_small)
 		br->n_dirs = moves_dirs(tr) ? tr->n_nodes : tr->has_sizes ? tr->n_dirs : 0;
 		for (int d = 0; d < tr->n_dirs && tr->has_volumes; d++) {
 			int64_t room = total *
-				(is_small           ? between(0, 60)
+				(is_small ? between(0, 60)
 						: d ? between(0, 3)
 						    : 50) /
 				100;

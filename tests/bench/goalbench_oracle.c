@@ -143,7 +143,7 @@ struct exhaustion {
 	struct visit {
 		int64_t key;
 		struct result cost;
-	} * memo;
+	} *memo;
 };
 
 static bool is_less(struct result a, struct result b)

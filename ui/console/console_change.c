@@ -393,7 +393,8 @@ static void take_news(struct console *co, enum gate_verdict news)
 	bool asks = co->pr.kind == PROMPT_CONFIRM;
 
 	if (news == GATE_WARNED && asks && (co->pr.le.text[0] != '\0' || co->asks_cluster)) {
-		/* At 80 columns, a note would hide a question that has just begun to name a harm. */
+		/* At 80 columns, a note would hide a question that has just begun to name a harm.
+		 */
 		bool is_same_question = co->asks_cluster || !has_new_question(co);
 
 		prompt_close(&co->pr, false);

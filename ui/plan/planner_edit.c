@@ -186,7 +186,7 @@ void planner_edit_cell(struct console *co, enum plan_input input)
 		INPUT_DIRS, .answer = accept_cell };
 	struct plan_ui *pl = co->planner;
 	struct plan_entry entry;
-	const char *text = "";
+	const char *text;
 	bool is_dirs = input == INPUT_DIRS;
 
 	pl->row = cursor_of(co);

@@ -22,7 +22,7 @@ struct eligible_list {
 		int32_t partition; /* negative: the broker didn't describe the topic */
 		int32_t leader_epoch;
 		struct eligible eligible;
-	} * v;
+	} *v;
 	size_t n;
 };
 

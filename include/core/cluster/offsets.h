@@ -23,7 +23,7 @@ struct offset_list {
 		char *topic;
 		int32_t partition;
 		struct log_position position;
-	} * v;
+	} *v;
 	size_t n;
 };
 

@@ -131,7 +131,7 @@ struct record_contents {
 	struct record_header {
 		const char *name;
 		struct record_bytes value;
-	} * headers;
+	} *headers;
 	size_t n_headers;
 };
 
@@ -204,7 +204,7 @@ struct reported_dir {
 		int32_t partition;
 		bool is_future;
 		int64_t bytes;
-	} * sizes;
+	} *sizes;
 	uint32_t n_sizes;
 };
 

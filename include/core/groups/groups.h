@@ -131,7 +131,7 @@ struct consumer_group {
 	struct group_sample {
 		wall_ms at;
 		int64_t lag, read, written; /* lag -1: unknown */
-	} * samples;
+	} *samples;
 	size_t n_samples;
 
 	/* For the rounds. */

@@ -54,7 +54,7 @@ struct topic_hurts {
 		uint32_t
 			fewest_in_sync[HURT_KINDS]; /* of those partitions; 0 if they are offline */
 		struct backlog backlog;
-	} * v;
+	} *v;
 	size_t n;
 };
 

@@ -134,7 +134,7 @@ struct declarations {
 	struct declaration {
 		const void *owner; /* only to compare */
 		struct need_list needs;
-	} * v;
+	} *v;
 	size_t n, cap;
 	struct need_list merged; /* borrows from `v`; the need with the fewest topics is first */
 };

@@ -18,7 +18,7 @@ struct reset_rows {
 		int32_t partition;
 		int64_t offset;
 		size_t line;
-	} * v;
+	} *v;
 	size_t n, n_of_others; /* rows of other groups are left out */
 	size_t n_empty;        /* so are the rows of a listing that have no offset */
 	const char *column;    /* that has the offsets, if the heading leaves a doubt; else NULL */

@@ -16,7 +16,7 @@ struct rate_shares {
 	struct broker_limit {
 		int64_t in, out; /* the throttle, unless the caller lowers it */
 		int64_t backlog; /* bytes that the broker has yet to receive; 0: unknown */
-	} * limits;
+	} *limits;
 	struct share_copy {
 		size_t leader, target;
 		int64_t writes; /* of producers to the partition; -1: unknown */
@@ -25,7 +25,7 @@ struct rate_shares {
 		bool has_successor; /* which may become the leader at any moment */
 		size_t successor;
 		size_t n_sharing; /* of the target's rate, at least; set by shares_divide_rate */
-	} * copies;
+	} *copies;
 	size_t n, cap;
 	struct broker_share {
 		int64_t rate; /* to set on the broker; 0: it receives no copy */
@@ -35,7 +35,7 @@ struct rate_shares {
 		double demand;   /* what it would send at the targets' present rates */
 		double overload; /* the highest among its senders: demand by limit */
 		double exact_rate;
-	} * brokers;
+	} *brokers;
 };
 
 void shares_init(struct rate_shares *sh, size_t n_brokers, int64_t throttle, bool is_final);

@@ -17,7 +17,7 @@ struct silences {
 		mono_ms noticed;   /* the same time */
 		wall_ms confirmed; /* another server has answered since, so the network works */
 		bool is_listed;
-	} * v;
+	} *v;
 	size_t n;
 };
 

@@ -71,7 +71,7 @@ struct partition_log {
 	uint8_t n_samples;
 	struct time_probe {
 		int64_t asked, offset, timestamp; /* offset -1: no record is that new */
-	} * probes;                               /* of the last round */
+	} *probes;                                /* of the last round */
 	size_t n_probes;
 	struct time_probe *earlier_probes; /* of the round before */
 	size_t n_earlier_probes;
@@ -138,7 +138,7 @@ struct traffic {
 		bool has_slow_search; /* by time. The broker answers other requests */
 		char *failure;        /* the first of the round */
 		char *share_failure;  /* only the offsets of share groups are missing */
-	} * brokers;
+	} *brokers;
 	size_t n_brokers;
 	int64_t clock_offset; /* the wall clock minus the monotonic clock */
 };

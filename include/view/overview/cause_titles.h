@@ -11,7 +11,7 @@ struct cause_titles {
 		enum health_cause_kind kind;
 		int32_t broker;
 		const char *text; /* "Broker 2 (kafka2) is down", without the local time */
-	} * v;
+	} *v;
 	size_t n;
 };
 

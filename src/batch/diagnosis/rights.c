@@ -94,8 +94,8 @@ void rights_put(struct diagnosis *dg)
 	put_right(dg, "describe_cluster_configs", "describe its configs", dg->describe_configs,
 		dg->describe_configs == RESULT_FAILED ? ": no broker settings or throttles" : "");
 	put_right(dg, "describe_topics", "describe topics", n > 0 ? RESULT_OK : RESULT_UNKNOWN,
-		n > 0              ? arena_printf(dg->ar, ", %s; brokers hide forbidden ones",
-					     str_counted(dg->ar, n, "topic"))
+		n > 0 ? arena_printf(dg->ar, ", %s; brokers hide forbidden ones",
+				str_counted(dg->ar, n, "topic"))
 			: has_list ? ": there is none, or all are forbidden"
 				   : "");
 	if (!dg->entry)

@@ -292,7 +292,7 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 			json_put(obj, m->key, n != m->null ? json_integer(n) : json_null());
 		} else if (m->type == COUNT) {
 			if (*(const size_t *)at > 0)
-				json_put(obj, m->key, json_integer((int64_t) * (const size_t *)at));
+				json_put(obj, m->key, json_integer((int64_t)*(const size_t *)at));
 		} else if (m->type == SEVERITY) {
 			json_put(obj, m->key, json_text(severity_name(*(const enum severity *)at)));
 		} else if (m->type == OUTCOME) {

@@ -14,7 +14,7 @@ struct past_reading {
 		int64_t offset;
 		wall_ms at, first; /* the last and the first commit of this offset */
 		bool has_earlier;  /* with another offset */
-	} * last;                  /* by the group's partitions */
+	} *last;                   /* by the group's partitions */
 	struct commit_gaps gaps;
 	wall_ms batch;    /* of the last commit */
 	dur_ms batch_gap; /* the shortest of its partitions, because quiet ones may be left out */

@@ -63,7 +63,7 @@ struct due_logs {
 		struct growing_log log;
 		wall_ms dated; /* {0}: never, or for another limit */
 		double urgency;
-	} * v;
+	} *v;
 	size_t n, cap;
 };
 

@@ -22,7 +22,7 @@ struct offline_survey {
 		int32_t partition;
 		uint16_t n_logs;
 		struct replica_log *logs;
-	} * v;
+	} *v;
 	size_t n, cap;
 	uint32_t n_settled; /* last batches, by the present step */
 };

@@ -102,7 +102,7 @@ struct record_candidates {
 		const struct group_partition *pa;
 		int rank; /* named groups, then groups with members */
 		int64_t lag;
-	} * v;
+	} *v;
 	size_t n, cap;
 };
 

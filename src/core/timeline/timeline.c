@@ -17,7 +17,7 @@ struct subject {
 	struct subject_partition {
 		int32_t number;
 		uint32_t last_row;
-	} * partitions; /* sorted */
+	} *partitions; /* sorted */
 	size_t n, cap;
 };
 

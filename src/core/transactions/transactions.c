@@ -40,7 +40,7 @@ struct held_partition {
 	struct held_by {
 		struct reported_producer producer;
 		uint32_t n_seen;
-	} * v;
+	} *v;
 	size_t n;
 };
 

@@ -298,6 +298,36 @@ struct doubt_text {
 	const char *what, *advice;
 };
 
+[[gnu::format(printf, 3, 4)]]
+static struct doubt_text doubt_printf(struct arena *ar, const char *advice, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	const char *what = arena_vprintf(ar, fmt, ap);
+	va_end(ap);
+	return (struct doubt_text){ .what = what, .advice = advice };
+}
+
+/* Says why kafops can't check that a next leader keeps all records. */
+static const char *next_leader_doubt(const struct whatif_doubt *doubt, struct arena *ar)
+{
+	if (doubt->kind == STOP_NO_SETTINGS)
+		return arena_printf(ar,
+			"A next leader may keep fewer records, and the settings of broker %d are "
+			"unknown",
+			doubt->node);
+	if (doubt->kind == STOP_NO_SIZES)
+		return arena_printf(ar,
+			"A next leader may have deleted records already, and the log dirs of "
+			"broker %d are unknown",
+			doubt->node);
+	return arena_printf(ar,
+		"Broker %d has a smaller replica of topic %s, and kafops can't check whether it "
+		"has deleted records",
+		doubt->node, doubt->topic);
+}
+
 static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct arena *ar)
 {
 	static const char again[] = "Try again in a moment.";
@@ -320,13 +350,10 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 	case STOP_NO_QUORUM:
 		return (struct doubt_text){ "The controllers are unknown", rights };
 	case STOP_UNKNOWN_ID:
-		return (struct doubt_text){ arena_printf(ar,
-						    "No broker or controller has the id %d", node),
-			"See the ids with kafops brokers." };
+		return doubt_printf(ar, "See the ids with kafops brokers.",
+			"No broker or controller has the id %d", node);
 	case STOP_UNREAD:
-		return (struct doubt_text){
-			arena_printf(ar, "The state of topic %s is unknown", doubt->topic), again
-		};
+		return doubt_printf(ar, again, "The state of topic %s is unknown", doubt->topic);
 	case STOP_OTHER_SERVER:
 		return (struct doubt_text){
 			"This server isn't Apache Kafka, so it may report a replica as in sync "
@@ -334,33 +361,23 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 			"Check its replicas with the server's own tools."
 		};
 	case STOP_LATE_ISR:
-		return (struct doubt_text){
-			arena_printf(ar,
-				"Before Kafka 2.7, brokers report an ISR up to a minute late. The "
-				"protocol version of broker %d is %s",
-				node, doubt->is_lasting && !doubt->why ? "older" : "unknown"),
-			"Use --zookeeper."
-		};
+		return doubt_printf(ar, "Use --zookeeper.",
+			"Before Kafka 2.7, brokers report an ISR up to a minute late. The "
+			"protocol version of broker %d is %s",
+			node, doubt->is_lasting && !doubt->why ? "older" : "unknown");
 	case STOP_NO_MIN_ISR:
-		return (struct doubt_text){
-			arena_printf(ar, "The min ISR of topic %s is unknown", doubt->topic), rights
-		};
+		return doubt_printf(ar, rights, "The min ISR of topic %s is unknown", doubt->topic);
 	case STOP_UNPROBED:
 		return (struct doubt_text){ "Can't check whether ZooKeeper works", rights };
 	case STOP_NO_DIRS:
-		return (struct doubt_text){
-			arena_printf(ar,
-				"Broker %d may have topics that aren't listed, and its log dirs "
-				"are unknown",
-				node),
-			rights
-		};
+		return doubt_printf(ar, rights,
+			"Broker %d may have topics that aren't listed, and its log dirs "
+			"are unknown",
+			node);
 	case STOP_UNLISTED:
-		return (struct doubt_text){
-			arena_printf(
-				ar, "Broker %d has replicas of topics that " UNLISTED_WHY, node),
-			"Use a login that may describe all topics, or wait for the deletions."
-		};
+		return doubt_printf(ar,
+			"Use a login that may describe all topics, or wait for the deletions.",
+			"Broker %d has replicas of topics that " UNLISTED_WHY, node);
 	case STOP_NO_CONTROLLER:
 		return (struct doubt_text){ "No controller works, so no leader would move", again };
 	case STOP_CRITICAL_PROBLEM:
@@ -369,34 +386,15 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 	case STOP_UNPROBED_CONTROLLER:
 		return (struct doubt_text){ "Can't check whether the controller works", rights };
 	case STOP_SHORT_ISR:
-		return (struct doubt_text){ arena_printf(ar,
-						    "The min ISR of topic %s is unknown, and not "
-						    "all of its other replicas are in sync",
-						    doubt->topic),
-			again };
+		return doubt_printf(ar, again,
+			"The min ISR of topic %s is unknown, and not "
+			"all of its other replicas are in sync",
+			doubt->topic);
 	case STOP_NO_SETTINGS:
-		return (struct doubt_text){ arena_printf(ar,
-						    "A next leader may keep fewer records, and the "
-						    "settings of broker %d are unknown",
-						    node),
-			rights };
 	case STOP_NO_SIZES:
-		return (struct doubt_text){
-			arena_printf(ar,
-				"A next leader may have deleted records already, and the log dirs "
-				"of broker %d are unknown",
-				node),
-			rights
-		};
 	case STOP_NO_CONFIG:
 	case STOP_NO_OFFSETS:
-		return (struct doubt_text){
-			arena_printf(ar,
-				"Broker %d has a smaller replica of topic %s, and kafops can't "
-				"check whether it has deleted records",
-				node, doubt->topic),
-			rights
-		};
+		return (struct doubt_text){ next_leader_doubt(doubt, ar), rights };
 	case STOP_PENDING:
 	case STOP_NO_DOUBT:
 		break;

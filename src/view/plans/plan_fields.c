@@ -333,10 +333,7 @@ const struct field plan_fields[] = {
 	{ 0 },
 };
 
-#define BROKER(i) \
-	{ \
-		matrix_get_cell, "", "", FIELD_BIG_FIRST, .arg = (i) \
-	}
+#define BROKER(i) { matrix_get_cell, "", "", FIELD_BIG_FIRST, .arg = (i) }
 #define BROKERS(i) BROKER(i), BROKER((i) + 1), BROKER((i) + 2)
 
 const struct field matrix_fields[] = {

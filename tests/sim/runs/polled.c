@@ -178,8 +178,8 @@ static void apply_offsets(struct process *pr, struct event *ev)
 
 bool polled_deliver(struct process *pr)
 {
-	static struct event *(*const describe[CLUSTER_POLLS])(struct world *
-		w) = { describe_cluster, describe_configs, describe_ends, describe_firsts };
+	static struct event *(*const describe[CLUSTER_POLLS])(struct world *w) = { describe_cluster,
+		describe_configs, describe_ends, describe_firsts };
 	struct world *w = pr->w;
 	bool has_news = false;
 

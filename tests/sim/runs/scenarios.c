@@ -432,19 +432,14 @@ static void targets_end_together(struct world *w)
 }
 
 #define EARLY_ELECTION(text, ...) \
-	{ \
-		.claim = text, .layout = leader_drain, .moments = AROUND_ELECTION, \
-		.fault = __VA_ARGS__ \
-	}
-#define DRAIN(text, ...) \
-	{ \
-		.claim = text, .layout = small_drain, .fault = __VA_ARGS__ \
-	}
+	{ .claim = text, .layout = leader_drain, .moments = AROUND_ELECTION, .fault = __VA_ARGS__ }
+#define DRAIN(text, ...) { .claim = text, .layout = small_drain, .fault = __VA_ARGS__ }
 #define FINDS(text, layout_, defect_, ...) \
-	{ \
-		.claim = "self-test: " text " is found", .layout = layout_, \
-		.moments = BIT(AT_COPYING), .defect = defect_, .failure = __VA_ARGS__ \
-	}
+	{ .claim = "self-test: " text " is found", \
+		.layout = layout_, \
+		.moments = BIT(AT_COPYING), \
+		.defect = defect_, \
+		.failure = __VA_ARGS__ }
 
 const struct scenario scenarios[] = {
 	DRAIN("a drain ends as planned", NULL, .check = reports_empty, .moments = ONCE),

@@ -295,7 +295,8 @@ static void random_topics_end_with_even_replicas_and_leaders(void **state)
 	static const char *const names[] = { "t", "u", "v" };
 
 	for (int trial = 0; trial < 10; trial++) {
-		int n_brokers = 4 + random_below(7), factor = 1 + random_below(3);
+		int n_brokers = 4 + random_below(7);
+		uint8_t factor = 1 + random_below(3);
 
 		fp = fixture_plan_new(n_brokers);
 		for (int32_t id = 1; id < n_brokers; id++)

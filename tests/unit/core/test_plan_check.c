@@ -10,8 +10,8 @@ static bool add_kind(const struct plan_finding *finding, void *ctx)
 
 	if (str_same(finding->kind, "leader-changes")) /* most plans have it; see its own claim */
 		return true;
-	*text = arena_printf(ar, "%s%s%c:%s", *text, **text ? " " : "", "IWE"[finding->severity],
-		finding -> kind);
+	*text = arena_printf(
+		ar, "%s%s%c:%s", *text, **text ? " " : "", "IWE"[finding->severity], finding->kind);
 	return true;
 }
 

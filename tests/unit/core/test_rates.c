@@ -18,7 +18,7 @@ enum { RECORD = 1000, HOUR_S = 3600 };
 #define MB INT64_C(1000000)
 #define assert_near(value, expected) \
 	assert_in_range( \
-		(int64_t)(value), (int64_t)(expected)*95 / 100, (int64_t)(expected)*105 / 100)
+		(int64_t)(value), (int64_t)(expected) * 95 / 100, (int64_t)(expected) * 105 / 100)
 
 static struct flow *fl;
 static const struct cluster *cl;

@@ -183,10 +183,7 @@ static const struct event *read_tails(void)
 	return await(begin(NULL));
 }
 
-#define FROM(topic, id, offset) \
-	{ \
-		1, TRAFFIC_RECORDS, 0, topic, .partition = id, .number = offset \
-	}
+#define FROM(topic, id, offset) { 1, TRAFFIC_RECORDS, 0, topic, .partition = id, .number = offset }
 
 static const struct reported_search *search(const struct traffic_subject *v, size_t n)
 {

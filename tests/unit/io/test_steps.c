@@ -91,7 +91,8 @@ static const char *run_step(struct call *call, enum traffic_kind kind)
 	return call->why;
 }
 
-/* The peer has only one connection, so tests/e2e/904-groups-of-kafka-4.sh has the read that takes a second one. */
+/* The peer has only one connection, so tests/e2e/904-groups-of-kafka-4.sh has the read that takes a
+ * second one. */
 static bool goes_to_peer(enum traffic_kind kind)
 {
 	const struct read_type *type = read_of_step(kind)->type;

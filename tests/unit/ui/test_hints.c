@@ -76,7 +76,7 @@ static struct findings_so_far {
 	uint64_t seen[SEEN_MAX];
 	uint64_t places;
 	size_t n_failures, n_hints, n_entries;
-} * all;
+} *all;
 
 static struct console co;
 static struct arena *ar;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Warns of the log dirs that a balance leaves above the fill limit, and names the goal that helps.
  */
+#include <inttypes.h>
+
 #include "base/str.h"
 #include "plan_check_impl.h"
 
@@ -108,10 +110,10 @@ static bool cluster_has_room(const struct plan_check *ck, int64_t bytes)
 static const char *size_text(int64_t bytes, struct arena *ar)
 {
 	if (bytes >= 10 * GIB)
-		return arena_printf(ar, "%lldGiB", (long long)((bytes - 1) / GIB + 1));
+		return arena_printf(ar, "%" PRId64 "GiB", (bytes - 1) / GIB + 1);
 	if (bytes >= 10 * MIB)
-		return arena_printf(ar, "%lldMiB", (long long)((bytes - 1) / MIB + 1));
-	return arena_printf(ar, "%lld", (long long)bytes);
+		return arena_printf(ar, "%" PRId64 "MiB", (bytes - 1) / MIB + 1);
+	return arena_printf(ar, "%" PRId64, bytes);
 }
 
 static void put_free(

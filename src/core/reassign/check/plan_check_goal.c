@@ -279,7 +279,7 @@ static void check_unlisted(struct report *rp, const struct cluster *cl, int32_t 
 			"Not checked: whether broker %d has replicas of topics that " UNLISTED_WHY
 			". Its log dirs are unknown: %s.",
 			id,
-			!br->up                 ? "the broker is down"
+			!br->up ? "the broker is down"
 				: br->disks_why ? br->disks_why
 						: "the broker hasn't answered");
 	else

@@ -218,7 +218,7 @@ static const char *range_text(
 static void put_topic(struct strbuf *out, const struct goal_check *ck, const struct goal *goal,
 	const struct topic *tp)
 {
-	int64_t(*counts)[COUNTS] = mem_array(ck->cl->n_brokers + 1, sizeof(*counts));
+	int64_t (*counts)[COUNTS] = mem_array(ck->cl->n_brokers + 1, sizeof(*counts));
 
 	for (size_t p = 0; p < tp->n_parts; p++)
 		for (size_t i = 0; i < tp->parts[p].n_replicas; i++) {

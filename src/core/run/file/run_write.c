@@ -15,7 +15,7 @@ static const char *const severity_words[] = { "info", "warning", "error" };
 #define MUST(type, member) MAY(type, member), .is_required = true
 #define SOME_RECORDS(member, count, type, table) \
 	FIELD_RECORDS, MAY(run, member), .fields = (table), .size = sizeof(struct type), \
-					 .count_offset = offsetof(struct run, count)
+		.count_offset = offsetof(struct run, count)
 #define RECORDS(member, count, type, table) \
 	SOME_RECORDS(member, count, type, table), .is_required = true
 
