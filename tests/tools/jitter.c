@@ -17,6 +17,7 @@
 #include <string.h>
 #include <sys/random.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -83,13 +84,10 @@ WITH_PAUSE(int, getaddrinfo,
 WITH_PAUSE(int, pthread_cond_signal, (pthread_cond_t * cond), (cond))
 WITH_PAUSE(int, pthread_cond_broadcast, (pthread_cond_t * cond), (cond))
 
+/* The sanitizer's free() reads the clock and dlsym() frees, so this goes straight to the kernel. */
 __attribute__((visibility("default"))) int clock_gettime(clockid_t clock_id, struct timespec *tp)
 {
-	union {
-		void *symbol;
-		int (*call)(clockid_t, struct timespec *);
-	} next = { dlsym(RTLD_NEXT, "clock_gettime") };
-	int result = next.call(clock_id, tp);
+	int result = (int)syscall(SYS_clock_gettime, clock_id, tp);
 	const char *link = clock_id == CLOCK_REALTIME ? step : leap;
 	char seconds[32] = "";
 
