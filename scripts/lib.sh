@@ -22,7 +22,7 @@ packages_build="gcc make autoconf automake pkg-config libncurses-dev
 packages_sandbox="procps"
 packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl python3 tmux
     libmonitoring-plugin-perl python3-prometheus-client"
-packages_deb="build-essential debhelper"
+packages_deb="build-essential clang-22 debhelper"
 packages_release="liblz4-dev libzstd-dev zlib1g-dev"
 packages_image="ca-certificates"
 # For scripts/arm64. The build runs one of its own programs, so it needs the emulator.
