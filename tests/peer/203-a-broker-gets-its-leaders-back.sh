@@ -13,7 +13,9 @@ brokers_with '{kraft: true, brokers: {"1": {}, "2": {}, "3": {}, "4": {}}, topic
 console_start 120x35 KAFOPS_NO_PANES= --operate --bootstrap-server "$address" --view overview
 ok 'the overview names the broker' wait_text -E 'Not preferred +3 +broker 3 leads nothing'
 ok 'without a profile, line 1 names the server' wait_text -E "^ HEALTHY +script +$address "
-keys Tab Tab Tab && go_down_to '3 +up' && keys E
+# Tab skips a pane that has no rows yet.
+poll eval 'keys Tab && screen_has -E "^> +1 +up"'
+go_down_to '3 +up' && keys E
 ok 'E works on its row of the overview' wait_text 'Elect 2 preferred leaders'
 
 console_start --operate --bootstrap-server "$address" --view brokers
