@@ -4,7 +4,7 @@
 # The command lines of the JVMs, with their classes and their log settings.
 
 # These JVMs are short-lived, so compiling and verifying classes is a large part of their cost.
-jvm=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:-UsePerfData
+jvm=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto '-Xlog:cds*=off' -XX:-UsePerfData
      -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000
      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
      -Djava.awt.headless=true -Djava.rmi.server.hostname=127.0.0.1
@@ -51,21 +51,19 @@ classes()
 # `prepare`; halves the time to start. The JVM ignores one that doesn't fit.
 archive()
 {
-    printf '%s\n' "$kafops_cache/classes/$kafka.jsa"
+    printf '%s\n' "$kafops_cache/classes/$kafka-broker.jsa"
 }
 
-# java_command OPTIONS...: fills the array `command`. The jars come first on
-# the class path: only so the archive is of use.
+# java_command OPTIONS...: fills the array `command`. The archive fits only a class path that begins
+# with the jars. A server gets nothing else, because Java 25 rejects an archive made with a folder.
 java_command()
 {
-    local jars classes java
+    local java
     java=$(jdk_tool java)
-    jars=$(jars "$kafka")
-    classes=$(classes "$jars")
     command=("$java" "${jvm[@]}")
     [ ! -f "$(archive)" ] || command+=("-XX:SharedArchiveFile=$(archive)")
     [ "$stock" = no ] || command=("$java" "${stock_jvm[@]}")
-    command+=(-cp "$jars/*:$classes" "$@")
+    command+=("$@")
 }
 
 # helper CLASS ARGS...: one of our Java helpers, or a tool of Kafka's.
@@ -77,18 +75,22 @@ helper()
 
 helper_command()
 {
-    local options
+    local jars classes options
+    jars=$(jars "$kafka")
+    classes=$(classes "$jars")
     mapfile -t options < <(security_jvm)
-    java_command -Xmx128m "-Dlog4j.configuration=file:$dir/log4j-tools.properties" "${options[@]}" "$@"
+    java_command -cp "$jars/*:$classes" -Xmx128m "-Dlog4j.configuration=file:$dir/log4j-tools.properties" \
+        "${options[@]}" "$@"
 }
 
 # server_command NAME LOG4J OPTIONS...: a server that logs into its folder.
 server_command()
 {
-    local name=$1 log4j=$2 options
+    local name=$1 log4j=$2 jars options
     shift 2
+    jars=$(jars "$kafka")
     mapfile -t options < <(security_jvm)
-    java_command -Xmx256m "-Dlog4j.configuration=file:$dir/$log4j" \
+    java_command -cp "$jars/*" -Xmx256m "-Dlog4j.configuration=file:$dir/$log4j" \
         "-Dsandbox.dir=$dir/$name" "${options[@]}" "$@"
 }
 
