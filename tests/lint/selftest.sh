@@ -14,6 +14,8 @@ git init -q
 cp "$top_srcdir"/.clang-{format,tidy} .
 cp "$top_srcdir"/scripts/{lint,lib.sh} scripts
 printf '%s\n' scripts/lib.sh old.c old.sh old.py >tests/lint/exempt.txt
+install -D /dev/null include/base/banned.h
+echo include/base/banned.h >>tests/lint/exempt.txt
 echo loose.c >tests/lint/unformatted.txt
 echo 'int  f(int a);' >loose.c
 printf 'int f(int a)\n{\n\treturn a == a;\n}\n' >old.c

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Why clients would stop under a partition's next leader. For elections, plans and runs. Pure. */
-#ifndef CORE_REASSIGN_LEADER_OUTAGE_H
-#define CORE_REASSIGN_LEADER_OUTAGE_H
+#ifndef CORE_REMOVAL_LEADER_OUTAGE_H
+#define CORE_REMOVAL_LEADER_OUTAGE_H
 
 #include "core/configs/defaults.h"
 #include "core/harm/harm.h"
