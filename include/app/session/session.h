@@ -75,8 +75,11 @@ bool session_save_deletions(struct session *ss, struct err *err) __attribute__((
 
 /* kafops can query the readers and the writes of topics. False in a replay, or without brokers. */
 bool session_can_inquire(const struct session *ss);
-/* Asks it of the command's topics, and hands `fn` what is told, until session_inquire_end or the next one. False: it can't be asked now.
- * With `is_brief`, it watches only as long as a topic has a new record, and finds no dates. */
+/*
+ * Checks the command's topics, and calls `fn` with each result until session_inquire_end or the next
+ * inquiry. Returns false if it can't start now. With `is_brief`, it watches only as long as a topic
+ * has a new record, and finds no dates.
+ */
 bool session_inquire(struct session *ss, const struct command *cm, bool is_brief, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)
 	__attribute__((warn_unused_result));
 void session_inquire_end(struct session *ss);
