@@ -21,7 +21,7 @@
 #include "view/polled/polled_text.h"
 
 /* What is left beside a note for what is typed. */
-enum { FRAME_ANSWER_COLUMNS = 12, FRAME_CHOICE_MAX = 4 };
+enum { FRAME_ANSWER_COLUMNS = 12, FRAME_CURSOR_COLUMNS = 3, FRAME_CHOICE_MAX = 4 };
 
 static void frame_clear(const struct layout *lo, int y, int lines)
 {
@@ -166,9 +166,12 @@ static void frame_prompt(const struct console *co, const struct layout *lo)
 	const char *label = prompt_label(pr);
 	char wrong[PROMPT_NOTE_MAX + 2];
 	int x = canvas_columns(label), note = canvas_columns(pr->note), width;
+	int answer = pr->keeps_question ? FRAME_CURSOR_COLUMNS : FRAME_ANSWER_COLUMNS; /* the first key removes the note */
 	size_t begin, cursor;
 
-	if (note > 0 && x + note + FRAME_ANSWER_COLUMNS > lo->width && pr->kind == PROMPT_CONFIRM) { /* what is wrong, then, in place of the question, which one has read */
+	if (pr->keeps_question && x + note + answer > lo->width)
+		note = 0;
+	if (note > 0 && x + note + answer > lo->width && pr->kind == PROMPT_CONFIRM) { /* what is wrong, then, in place of the question, which one has read */
 		str_printf(wrong, sizeof(wrong), "%s: ", pr->note);
 		label = wrong;
 		x = note + 2;
@@ -178,8 +181,8 @@ static void frame_prompt(const struct console *co, const struct layout *lo)
 		x = lo->width - 10;
 	canvas_put(0, lo->message, x, label == wrong ? STYLE_WRONG : STYLE_STRONG, label);
 	width = lo->width - x;
-	if (note > width - FRAME_ANSWER_COLUMNS)
-		note = width - FRAME_ANSWER_COLUMNS;
+	if (note > width - answer)
+		note = width - answer;
 	if (note > 0) {
 		canvas_put_right(lo->width - note, lo->message, note, STYLE_DIM, pr->note);
 		width -= note + 1;

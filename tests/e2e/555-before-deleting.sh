@@ -75,9 +75,13 @@ look nobody --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-nobody.
 look wrong --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-scram-wrong-password.properties"
 look keytab --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-gssapi.properties"
 look short --topic 'team\.quiet' --timeout 6
+looked
 
-# ---- in the console meanwhile ----
+# ---- in the console ----
 
+# The producer waits until the answer is typed. Otherwise its writes could be seen first.
+read -r producer _ <"$scratch/sandbox/producer/pid"
+kill -STOP "$producer"
 console_start --zookeeper "$KAFOPS_ZK" --operate
 wait_text ' live ' && wait_text -E team.busy
 keys '*' && typed 'team\..*' && keys Enter
@@ -87,9 +91,11 @@ ok 'while the question is open it is told when writes are asked for again' wait_
 ok '... and the group' wait_text -E '! Consumer groups with offsets on these topics: billing\.'
 ok '... beside what has to be typed' screen_has 'Type how many topics to delete'
 typed 2
+kill -CONT "$producer"
 ok '... then which topic was written to' wait_text -E '! team\.busy: Still receives writes'
 is '... once' "$(screen | grep -c 'receive[sd] writes')" 1
-ok '... and the question names the harm, and has to be answered again' wait_text -E '^Clients will stop. Type how many topics to delete: *$'
+ok '... and the question names the harm, and has to be answered again' wait_text -E '^Clients will stop. Type how many topics to delete: +new warning: type it again$'
+wait_text -E 'team\.busy .* [1-9][0-9.]* [A-Za-z]+/s +now'
 keys Escape
 wait_text '2 topics selected'
 typed D
@@ -98,7 +104,6 @@ ok 'with a known rate, the first frame has it as the first warning' \
 ok '... and in the row' screen_has -E 'team\.busy .* [1-9][0-9.]* [A-Za-z]+/s +now'
 screen | diag
 keys Escape u
-looked
 told
 is 'a login that may not read records gets their age' "$(jq '.items[0].newest_record_age_ms | numbers < 30000' "$scratch/unread.out")" true
 is 'a user without rights on groups is told that they are not known, and why' "$(warnings watcher)" \

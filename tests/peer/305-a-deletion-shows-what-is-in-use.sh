@@ -41,6 +41,8 @@ confirm_at_once quiet
 ok 'a topic without writes is deleted after the check' wait_text -E 'quiet +done'
 console_select 4
 ok 'if the check finds writes, kafops asks again' wait_text -E 'to delete it: +Nothing was sent'
+resize 80 24
+ok '... and at 80 columns, the question still names the harm' wait_text -E '^Clients will stop.* to delete it: +Nothing was sent'
 ok '... and shows them' first_warning_has 'Still receives writes'
 is '... and neither that topic nor a cancelled one is deleted' "$(deleted)" quiet
 answer busy

@@ -119,7 +119,7 @@ static void await_verdict(struct console *co)
 		console_change_page(co);
 	} else if (op->verdict == GATE_WARNED && op->change->step == CHANGE_CONFIRMING) {
 		ask(co, false);
-		prompt_note(&co->pr, UNSENT(.event = NULL));
+		prompt_note_reason(&co->pr, UNSENT(.event = NULL));
 		console_change_page(co);
 	} else if (op->change->step != CHANGE_NONE) {
 		show_verdict(co, op->verdict);
@@ -393,14 +393,9 @@ static void take_news(struct console *co, enum gate_verdict news)
 	bool asks = co->pr.kind == PROMPT_CONFIRM;
 
 	if (news == GATE_WARNED && asks && (co->pr.le.text[0] != '\0' || co->asks_cluster)) {
-		/* At 80 columns, a note would hide a question that has just begun to name a harm.
-		 */
-		bool is_same_question = co->asks_cluster || !has_new_question(co);
-
 		prompt_close(&co->pr, false);
 		ask(co, false);
-		if (is_same_question)
-			prompt_note(&co->pr, "new warning: type it again");
+		prompt_note_reason(&co->pr, "new warning: type it again");
 	}
 	if (news != GATE_CHANGED && asks && !co->asks_cluster && has_new_question(co)) {
 		prompt_close(&co->pr, false);

@@ -51,6 +51,13 @@ void prompt_close(struct prompt *pr, bool accepted)
 void prompt_note(struct prompt *pr, const char *text)
 {
 	str_printf(pr->note, sizeof(pr->note), "%.*s", PROMPT_NOTE_MAX - 1, text);
+	pr->keeps_question = false;
+}
+
+void prompt_note_reason(struct prompt *pr, const char *text)
+{
+	prompt_note(pr, text);
+	pr->keeps_question = true;
 }
 
 const char *prompt_label(const struct prompt *pr)

@@ -27,6 +27,7 @@ struct prompt {
 	bool is_proposed;                /* the text is a proposal: the first character typed replaces it */
 	char question[PROMPT_QUESTION_MAX]; /* of PROMPT_CONFIRM and PROMPT_QUESTION, whose lines are not remembered */
 	char note[PROMPT_NOTE_MAX];      /* at the right: what is wrong, or could be meant */
+	bool keeps_question;             /* the question may be new, so the note must not hide it */
 	struct prompt_history history[PROMPT_KINDS];
 	size_t at;                       /* in the history; n: the line being typed */
 	char typed[LINEEDIT_MAX];        /* that line, while another is shown */
@@ -47,6 +48,8 @@ enum prompt_result prompt_paste(struct prompt *pr, const char *text, size_t n);
 enum prompt_result prompt_paste_list(struct prompt *pr, const char *text, size_t n);
 /* Sets the note; a long text is cut. */
 void prompt_note(struct prompt *pr, const char *text);
+/* Sets a note that says why the empty prompt has opened. It is shown only beside the question. */
+void prompt_note_reason(struct prompt *pr, const char *text);
 /* "/", ":", "write to: ", ... */
 const char *prompt_label(const struct prompt *pr);
 
