@@ -21,7 +21,6 @@ undo_last() { reset --undo "$(jq -r '.items[0].journal_id' "$scratch/reset.json"
 committed() { kafkas_offsets "$1" | cut -d' ' -f1,3 | xargs; }
 has_expired() { [ -z "$(our_offsets "$1")" ]; }
 has_read_all() { [ "$(items .lag groups --group "$1" --partitions | xargs)" = '0 0' ]; }
-prints() { [ "$("${@:2}")" = "$1" ]; }
 raw() { PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/e2e/raw_client.py" "127.0.0.1:$BROKER1_PORT" "$@"; }
 # move NAME ARG...: resets the group that has the name of its topic.
 move() { reset --group "$1" --all-topics --expect-partitions 1 "${@:2}"; }

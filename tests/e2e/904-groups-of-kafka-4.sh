@@ -3,7 +3,7 @@
 #
 # Real groups of each type keep their true states through a drain, retention and an offline share state.
 #
-# shellcheck disable=SC2317  # run_chapters calls the functions
+# shellcheck disable=SC2317  # poll calls the functions
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -31,6 +31,8 @@ start_groups()
     KAFOPS_BOOTSTRAP=127.0.0.1:$BROKER1_PORT
     connect=(--bootstrap-server "$KAFOPS_BOOTSTRAP")
     printf '%s\n' 'orders 12 @1,3' 'jobs 1 @1' '__consumer_offsets 1 @1' '__share_group_state 1 @2' | must sandbox make
+    # Written early, because a forecast takes the last minute for the rate of new records.
+    seq 300 | must kcat -P -b "$KAFOPS_BOOTSTRAP" -t jobs -X linger.ms=1000
     must sandbox produce 120 orders
     for health in healthy stuck; do
         flag=hangs=$scratch/$health
@@ -45,7 +47,8 @@ start_groups()
     must sandbox consume stuck-classic orders stuck=1
     must sandbox consume stuck-consumer orders stuck=1
     touch stuck
-    WAIT=240 ok 'a stuck group of each type shows' poll shows "$(true_states)"
+    # A group is stuck after three commit intervals, and an unknown one counts as a minute.
+    WAIT=330 ok 'a stuck group of each type shows' poll shows "$(true_states)"
     screen | diag
 }
 
@@ -68,13 +71,13 @@ acknowledged_records()
 {
     must sandbox kafka configs --alter --entity-type groups --entity-name acknowledged \
         --add-config share.auto.offset.reset=earliest
-    seq 300 | must kcat -P -b "$KAFOPS_BOOTSTRAP" -t jobs -X linger.ms=1000
     must sandbox consume acknowledged jobs share
     poll prints '0 0' batch_lag
     must sandbox consume acknowledged stop
     diag "the start offset is $(items .committed groups --group acknowledged --partitions)"
     ok 'a shorter retention costs a share group no acknowledged record' \
-        batch configs --topic jobs --add-config retention.ms=1s --operate --execute --expect-count 1
+        batch configs --topic jobs --add-config retention.ms=1s --operate --execute --expect-count 1 \
+        --expect-cluster "$(batch topics --json | jq -r '.cluster_id[:6]')"
     poll prints 300 first_offset jobs
     is '... and it has lost nothing afterwards' "$(batch_lag)" '0 0'
     ok '... so its status is OK' batch status --group acknowledged
@@ -84,8 +87,8 @@ an_offline_state()
 {
     local blocked
     blocked=$(true_states | sed 's/-share=.*/-share=blocked/')
-    must batch reassign --reassignment-json-file <(jq '.partitions[] |= {topic, partition, replicas: [1, 3]}' drain.json) \
-        --operate --execute --expect-partitions 12
+    jq '{partitions: [.partitions[] | {topic, partition, replicas: [1, 3]}]}' drain.json >back.json
+    must batch reassign --reassignment-json-file back.json --operate --execute --expect-partitions 12
     must sandbox stop-broker 2
     ok 'without their state, only the share groups are blocked' poll shows "$blocked"
     ok '... and the list says why' screen_has -E 'healthy-share +blocked .*__share_group_state is offline'
@@ -97,5 +100,8 @@ an_offline_state()
     ok 'a stopped share group is named, or counted as unchecked' grep -qE 'acknowledged|Checked [0-9]+ of' warnings
 }
 
-run_chapters start_groups a_drain acknowledged_records an_offline_state
+start_groups
+a_drain
+acknowledged_records
+an_offline_state
 done_testing

@@ -12,7 +12,6 @@
 command -v kcat >/dev/null || skip_all 'kcat is not installed'
 cd "$scratch" || exit
 
-prints() { [ "$("${@:2}")" = "$1" ]; }
 raw() { PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/e2e/raw_client.py" "127.0.0.1:$BROKER1_PORT" "$@"; }
 offsets() { kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$1" -e -q -f '%o\n'; }
 overrides() { items '.overrides | tojson' topics --topic "$1"; }

@@ -33,6 +33,9 @@ kafkas_offsets()
 
 group_is() { batch groups --group "$1" --json | jq -e ".items[0] | $2" >/dev/null; }
 
+# prints TEXT COMMAND...: the command prints TEXT.
+prints() { [ "$("${@:2}")" = "$1" ]; }
+
 # items FILTER ARG...: prints jq's FILTER of each item of a command.
 items() { batch "${@:2}" --json | jq -r ".items[] | $1"; }
 
