@@ -22,11 +22,12 @@ printf 'create-e\t/controller\t{"version":1,"brokerid":1}\n' >>"$scratch/nodes"
 sandbox zk-hold controller "$scratch/nodes" >/dev/null
 
 kinds() { answer_of '[.items[].findings[].kind]' status --zookeeper "$KAFOPS_ZK" "$@"; }
-verdict() { answer_of .verdict safe-to-stop 2 --zookeeper "$KAFOPS_ZK"; }
+verdict() { answer_of .verdict safe-to-stop 2 --zookeeper "$KAFOPS_ZK" "$@"; }
 
 is 'with a working controller, a stop is safe' "$(kinds) $(verdict)" '0 [] 0 "safe"'
 inject '{request: "reassignments", fail: 31}'
-is '... also if the login may not probe it' "$(kinds) $(verdict)" '0 ["unchecked"] 0 "safe"'
+is 'if the login may not probe it, a stop is unknown' "$(kinds) $(verdict)" '0 ["unchecked"] 5 "unknown"'
+is '... unless that is accepted' "$(verdict --accept unchecked:controller)" '0 "safe"'
 no_faults
 
 console_start --zookeeper "$KAFOPS_ZK" --bootstrap-server "$address" --view overview

@@ -14,7 +14,9 @@ write dlq.jobs 1
 write jobs 1
 ok 'a share group can name the topic' sandbox kafka configs --alter --entity-type groups --entity-name workers \
     --add-config errors.deadletterqueue.topic.name=dlq.jobs
-is 'only the other topic is old' "$(items .topic topics --older-than 1s)" jobs
+old_topics() { items .topic topics --older-than 1s; }
+poll eval 'old_topics | grep -qx jobs'
+is 'only the other topic is old' "$(old_topics)" jobs
 is 'a deletion warns only of the dead letters' \
     "$(items 'select(any(.findings[]; .kind == "program-state")).topic' delete --topic '.*jobs')" dlq.jobs
 done_testing
