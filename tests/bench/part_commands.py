@@ -17,7 +17,7 @@ def first_request_ms(program, source):
     """The journal gets its first line right before the first request."""
     env = fresh_state()
     journal = Path(env["XDG_STATE_HOME"], "kafops/journal")
-    args = [program, "delete", "--topic", "bench-.*", *source, "--operate", "--execute",
+    args = [program, "delete", "--topic", "bench-01...", *source, "--operate", "--execute",
             "--expect-count", 1000, "--expect-cluster", CLUSTER_ID]
     begun = now_ms()
     with subprocess.Popen(words(args), env=env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as run:
@@ -30,7 +30,8 @@ def first_request_ms(program, source):
 
 def deletion_figure():
     old_ms = int(time.time() - 86400) * 1000
-    shape = ("--topics", 1000, "--partitions", 10, "--brokers", 12, "--groups", 1000, "--newest-ms", old_ms)
+    # The groups read only among the first 1,000 topics, which stay.
+    shape = ("--topics", 2000, "--partitions", 10, "--brokers", 12, "--groups", 500, "--newest-ms", old_ms)
     with scripted_brokers(*shape) as brokers:
         samples = take_turns(5, lambda program: first_request_ms(program, brokers.source))
     return figure("`delete`, 1,000 idle topics, until the first request", WATCH_FOR_WRITES, samples)
