@@ -289,11 +289,27 @@ void check_tick(struct world *w)
 	}
 }
 
+/* After another tool has removed a list, a late request can bring back some of its entries. */
+static bool is_part_of(struct world *w, const char *now, const char *before)
+{
+	const char *all = arena_printf(w->ar, ",%s,", before ? before : "");
+
+	for (const char *entry = now; entry && *entry; entry += *entry == ',') {
+		int n = (int)strcspn(entry, ",");
+
+		if (!strstr(all, arena_printf(w->ar, ",%.*s,", n, entry)))
+			return false;
+		entry += n;
+	}
+	return true;
+}
+
 static void check_restored(
 	struct world *w, const char *owner, const char *const *now, const char *const *before)
 {
 	for (enum throttle_setting s = 0; s < THROTTLE_SETTINGS; s++)
-		if (!str_same(now[s], before[s]) && (now[s] || !w->were_throttles_wiped))
+		if (!str_same(now[s], before[s]) &&
+			!(w->were_throttles_wiped && is_part_of(w, now[s], before[s])))
 			fail(w, "restored: %s of %s is \"%s\", and was \"%s\"",
 				throttle_setting_name(s), owner, now[s] ? now[s] : "unset",
 				before[s] ? before[s] : "unset");

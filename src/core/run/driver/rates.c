@@ -158,11 +158,14 @@ static enum know has_foreign_dir_move(const struct driver *dr, const struct brok
 {
 	if (!br || !br->disks)
 		return KNOW_UNKNOWN;
+	/* A move that kafops saw before an outage may have ended, and its rate with it. */
+	bool is_old = br->disks_asked.ms < dr->cl->doubt_ended_at.ms;
+
 	for (size_t i = 0; i < br->disks->n_replicas; i++) {
 		const struct disk_replica *log = &br->disks->replicas[i];
 
 		if (log->is_future && !known_part(dr, log->topic, log->partition))
-			return KNOW_PRESENT;
+			return is_old ? KNOW_UNKNOWN : KNOW_PRESENT;
 	}
 	return KNOW_ABSENT;
 }
