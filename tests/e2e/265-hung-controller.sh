@@ -63,4 +63,11 @@ sandbox zk-hold successor "$scratch/election" >/dev/null
 ok 'a controller that has lost a probe gets another one when it is elected again' \
     poll has_requests reassignments 1
 ok '... which ends the alarm' wait_gone 'no working controller'
+keys q
+
+inject '{request: "reassignments", delay: 86400, times: 1}'
+console_start --bootstrap-server "$address" --view overview
+wait_text 'no working controller'
+forget_requests
+WAIT=90 ok 'without ZooKeeper, a lost probe is repeated after a minute, which ends the alarm' wait_gone 'no working controller'
 done_testing

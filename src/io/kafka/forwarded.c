@@ -7,8 +7,10 @@
 #include "base/str.h"
 #include "kclient_parts.h"
 
-/* Only a connection that a firewall has dropped needs another request before the first answer. */
-enum { OPEN_PROBE_MS = 5 * 60 * 1000 };
+/* The controller keeps the socket of each probe that it hasn't answered, so repetitions are rare.
+ */
+enum { PROBE_REST_LEAST_MS = 60 * 1000, PROBE_REST_MOST_MS = 5 * 60 * 1000 };
+enum { OPEN_PROBE_MS = 2 * PROBE_REST_MOST_MS };
 
 struct forwarded {
 	struct kclient *kc;
@@ -20,6 +22,7 @@ struct forwarded {
 
 	/* In ZooKeeper mode. */
 	mono_ms waits_since; /* the oldest call that has no result */
+	dur_ms rest;         /* until an open probe is repeated; 0: the least */
 	int64_t term;        /* of the controller; 0: unknown */
 	uint64_t progress;   /* changes while the controller works */
 	mono_ms progressed;  /* when kafops saw that */
@@ -71,6 +74,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 
 	fw->is_reused = true;
 	fw->n_retries = 0;
+	fw->rest = 0;
 	if (!result.ev)
 		result.doubt = DOUBT_CONTROLLER;
 	call_report(fw->kc, &call, &result);
@@ -334,15 +338,23 @@ static mono_ms hangs_at(const struct forwarded *fw)
 }
 
 /* Rule H10. If another broker is elected, forwarded_send leaves the probe. */
-static void leave_old_term(struct forwarded *fw)
+static void repeat_dropped_probe(struct forwarded *fw)
 {
 	const struct needs *needs = &fw->kc->needs;
+	bool is_elected_again = needs->has_controller && needs->controller == fw->broker &&
+		fw->term != 0 && needs->controller_term != fw->term;
+	dur_ms rest = dur_longer(fw->rest, PROBE_REST_LEAST_MS);
 
-	if (!needs->has_controller || needs->controller_term == fw->term)
+	if (needs->has_controller)
+		fw->term = needs->controller_term;
+	if (fw->kc->is_kraft || fw->sent.n == 0)
 		return;
-	if (fw->term != 0 && fw->sent.n > 0 && needs->controller == fw->broker)
+	if (is_elected_again) {
 		disconnect(fw);
-	fw->term = needs->controller_term;
+	} else if (mono_since(fw->kc->now, fw->sent.v[0].sent) >= rest) {
+		fw->rest = dur_sooner(2 * rest, PROBE_REST_MOST_MS);
+		disconnect(fw);
+	}
 }
 
 static void judge_controller(struct forwarded *fw)
@@ -385,7 +397,7 @@ void forwarded_turn(struct forwarded *fw)
 	struct err err = { 0 };
 
 	leave_lagging_broker(fw);
-	leave_old_term(fw);
+	repeat_dropped_probe(fw);
 	if (!fw->conn && fw->due.n > 0)
 		connect_broker(fw, choose_link(fw));
 	if (!fw->conn)
