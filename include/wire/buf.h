@@ -90,8 +90,8 @@ const char *wire_get_id_if_any(struct wire_reader *rd, struct arena *ar, const c
 uint32_t wire_get_count(struct wire_reader *rd, size_t least_classic, size_t least_compact, const char *what);
 /* The tagged fields at the end of a struct, skipped by their sizes. Nothing in the classic form. */
 void wire_skip_tags(struct wire_reader *rd);
-/* The same, but returns the INT64 with this tag, or -1. */
-int64_t wire_get_tagged_i64(struct wire_reader *rd, int64_t tag);
+/* The same, but returns the number with this tag and size (1 or 8 bytes), or -1. */
+int64_t wire_get_tagged(struct wire_reader *rd, int64_t tag, size_t wanted_size);
 
 /* ---- writer ---------------------------------------------------------------- */
 

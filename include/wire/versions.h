@@ -24,6 +24,7 @@ struct wire_versions {
 	struct wire_range *v;     /* [n], in the broker's order; from the arena */
 	uint32_t n;
 	int64_t features_epoch;   /* in KRaft mode, the broker's applied offset; -1: none */
+	bool is_migrating;        /* ZkMigrationReady: the broker is set up for a migration to KRaft */
 };
 
 /* From v3 on a broker refuses (42) a name or version that isn't [a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?. */

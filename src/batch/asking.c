@@ -138,7 +138,7 @@ static void look(struct asking *as, const struct batch_job *job)
 	struct asked *zookeeper = &as->zookeeper, *brokers = &as->brokers;
 
 	/* The session of a batch command may be closed by now: what counts is that all was read. */
-	if (!is_settled(zookeeper) && zktext_check(cl, session_zookeeper(ss), NULL, &zookeeper->failure))
+	if ((!is_settled(zookeeper) || cluster_has_left_zookeeper(cl)) && zktext_check(cl, session_zookeeper(ss), NULL, &zookeeper->failure))
 		zookeeper->is_done = cluster_was_read(cl);
 	/* ZooKeeper may say so after the brokers have said all. */
 	if (brokers->is_asked && cl->foreign_id != NULL)

@@ -281,7 +281,7 @@ uint32_t wire_get_count(struct wire_reader *rd, size_t least_classic, size_t lea
 	return 0;
 }
 
-int64_t wire_get_tagged_i64(struct wire_reader *rd, int64_t tag)
+int64_t wire_get_tagged(struct wire_reader *rd, int64_t tag, size_t wanted_size)
 {
 	int64_t value = -1;
 
@@ -289,17 +289,19 @@ int64_t wire_get_tagged_i64(struct wire_reader *rd, int64_t tag)
 		bool is_wanted = wire_get_uvarint(rd, "tag") == tag;
 		uint32_t size = wire_get_uvarint(rd, "tag size");
 
-		if (is_wanted && size == sizeof(value))
-			value = wire_get_i64(rd, "tagged field");
-		else
+		if (!is_wanted || size != wanted_size)
 			take(rd, size, "tagged field");
+		else if (size == 1)
+			value = (uint8_t)wire_get_i8(rd, "tagged field");
+		else
+			value = wire_get_i64(rd, "tagged field");
 	}
 	return value;
 }
 
 void wire_skip_tags(struct wire_reader *rd)
 {
-	wire_get_tagged_i64(rd, -1);
+	wire_get_tagged(rd, -1, 0);
 }
 
 /* ---- writer ---------------------------------------------------------------- */

@@ -8,7 +8,7 @@
 #include "core/cluster/types/broker_info.h"
 
 enum { RANGES };
-enum { FEATURES_EPOCH_TAG = 1 };
+enum { FEATURES_EPOCH_TAG = 1, MIGRATION_READY_TAG = 3 };
 
 void wire_versions_encode(struct wire_writer *wr, int16_t version, const char *software, const char *software_version)
 {
@@ -52,7 +52,10 @@ static void read_answer(struct wire_pass *ps, void *out)
 	}
 	if (version >= 1)
 		vs->throttle_ms = wire_get_i32(rd, "throttle time");
-	vs->features_epoch = wire_get_tagged_i64(rd, FEATURES_EPOCH_TAG);
+	struct wire_reader tags = *rd;
+
+	vs->is_migrating = wire_get_tagged(&tags, MIGRATION_READY_TAG, 1) > 0;
+	vs->features_epoch = wire_get_tagged(rd, FEATURES_EPOCH_TAG, sizeof(int64_t));
 }
 
 bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_versions *out, struct err *err)

@@ -149,6 +149,7 @@ struct broker {
 	char *why;
 	bool up;                  /* registered (readable or not) */
 	bool runs_unregistered;   /* not up, but it answers as a bootstrap server */
+	bool is_in_metadata;      /* Metadata lists it, and ZooKeeper hasn't dropped it since */
 	bool lacks_listener;      /* not up, but in sync: Metadata lists only the brokers of kafops's listener */
 	struct broker_info info;    /* of the last registration read, kept while it is down */
 	bool has_info;
@@ -490,7 +491,11 @@ mono_ms cluster_quiet_from(const struct cluster *cl);
 bool cluster_in_migration(const struct cluster *cl);
 /* /migration shows that a KRaft controller has copied the metadata, now or before a rollback. */
 bool cluster_migration_has_begun(const struct cluster *cl);
-/* A KRaft controller has taken over, and no broker is registered in ZooKeeper any more. */
+/* Without ZooKeeper, the brokers only show that they are set up for a migration. Once it has begun, Metadata names any broker as the controller. */
+bool cluster_controller_may_be_random(const struct cluster *cl);
+/* A KRaft controller owns a cluster in ZooKeeper mode, or may own it. */
+bool cluster_may_be_migrating(const struct cluster *cl);
+/* A KRaft controller has taken over, and a broker runs without ZooKeeper, or none is registered there. */
 bool cluster_has_left_zookeeper(const struct cluster *cl);
 
 #endif

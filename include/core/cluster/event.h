@@ -98,6 +98,7 @@ struct link_info {
 	bool lacks_config_api;   /* it offers no IncrementalAlterConfigs; false unless LINK_UP, and in a replay */
 	bool lacks_fixed_expiry; /* its OffsetCommit takes no retention time; false in the same cases */
 	bool is_other_server;    /* its requests show that it isn't Apache Kafka; false in the same cases */
+	bool is_migrating;       /* it is set up for a migration to KRaft; false in the same cases */
 	bool keeps_offsets;      /* it offers no OffsetDelete; false in the same cases */
 	bool has_cordons;        /* its DescribeLogDirs reports them; false in the same cases */
 	bool is_plain;           /* without TLS and login; false in a replay */

@@ -213,6 +213,17 @@ bool broker_lacks_move_api(const struct broker *br)
 	return is_before(least_version(br), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
 }
 
+bool kafka_is_back_in_zookeeper(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct link_info *link = &cl->brokers[i]->link;
+
+		if (link->state == LINK_UP && (link->is_kraft || !link->least_version))
+			return false;
+	}
+	return cl->n_links_up > 0 && !cl->is_replayed;
+}
+
 bool broker_keeps_offsets(const struct broker *br)
 {
 	return br && (br->link.keeps_offsets || broker_lacks_move_api(br));

@@ -179,7 +179,9 @@ enum know cluster_broker_alive(const struct cluster *cl, int32_t id)
 
 	if (!cluster_brokers_are_known(cl))
 		return br != NULL && is_found(cl, br) ? KNOW_PRESENT : KNOW_UNKNOWN;
-	return br != NULL && br->up ? KNOW_PRESENT : KNOW_ABSENT;
+	if (br != NULL && br->up)
+		return KNOW_PRESENT;
+	return cluster_has_left_zookeeper(cl) ? KNOW_UNKNOWN : KNOW_ABSENT;
 }
 
 bool cluster_controller_hangs(const struct cluster *cl)
@@ -187,8 +189,10 @@ bool cluster_controller_hangs(const struct cluster *cl)
 	const struct broker *br = cluster_broker_find(cl, cl->controller.broker);
 
 	/* A controller also waits while ZooKeeper is down. */
-	if (!cl->has_stuck_list || cl->is_overdue || cluster_in_migration(cl))
+	if (!cl->has_stuck_list || cl->is_overdue)
 		return false;
+	if (cluster_may_be_migrating(cl))
+		return true;
 	return br != NULL && br->up && cluster_broker_accepts(br) != KNOW_ABSENT;
 }
 
@@ -547,8 +551,30 @@ mono_ms cluster_quiet_from(const struct cluster *cl)
 
 bool cluster_has_left_zookeeper(const struct cluster *cl)
 {
-	return cl->zk.loaded_once && cl->controller_fact.know == KNOW_PRESENT && cl->controller.kraft_epoch > 0 &&
-		cluster_brokers_are_known(cl) && cluster_brokers_up(cl) == 0;
+	if (!cl->zk.loaded_once || cl->controller_fact.know != KNOW_PRESENT || cl->controller.kraft_epoch <= 0 ||
+		!cluster_brokers_are_known(cl))
+		return false;
+	bool has_registered = false;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		if (cl->brokers[i]->is_in_metadata && !cl->brokers[i]->up)
+			return true;
+		has_registered |= cl->brokers[i]->up;
+	}
+	return !has_registered;
+}
+
+bool cluster_controller_may_be_random(const struct cluster *cl)
+{
+	for (size_t i = 0; behaviour_of(cl)->hides_zookeeper && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.is_migrating)
+			return true;
+	return false;
+}
+
+bool cluster_may_be_migrating(const struct cluster *cl)
+{
+	return cluster_in_migration(cl) || cluster_controller_may_be_random(cl);
 }
 
 bool cluster_in_migration(const struct cluster *cl)

@@ -93,6 +93,11 @@ static struct evidence staleness_of_answers(const struct cluster *cl)
 		(cl->kraft.advanced.ms && source && source->link.error[0]))
 		return (struct evidence){ GAP_OLD_CACHE, "no answer from the brokers",
 			"No broker answers, so the data may be old. Try again when one answers." };
+	if (cl->kraft.standstill && kafka_is_back_in_zookeeper(cl))
+		return (struct evidence){ GAP_OLD_CACHE,
+			"the brokers are back in ZooKeeper mode, so restart kafops",
+			"The brokers are back in ZooKeeper mode, and kafops still expects KRaft. "
+			"Restart kafops." };
 	if (behaviour_of(cl)->has_quorum)
 		return standstills[cl->kraft.standstill];
 	if (cluster_is_electing(cl))
@@ -143,6 +148,10 @@ static struct evidence check_source(const struct cluster *cl)
 {
 	if (behaviour_of(cl)->is_polled)
 		return staleness_of_brokers(cl);
+	if (cluster_has_left_zookeeper(cl))
+		return (struct evidence){ GAP_NO_SESSION, "brokers have moved to KRaft",
+			"ZooKeeper doesn't show the brokers that have moved to KRaft. Open the "
+			"cluster with --bootstrap-server, and without --zookeeper." };
 	return staleness_of_session(&cl->zk);
 }
 
@@ -221,8 +230,7 @@ const char *cluster_controller_unchecked(const struct cluster *cl)
 
 static bool awaits_controller_probe(const struct cluster *cl, mono_ms asked)
 {
-	bool has_probe =
-		!behaviour_of(cl)->has_quorum && !cluster_in_migration(cl) && !cl->is_replayed;
+	bool has_probe = !behaviour_of(cl)->has_quorum && !cl->is_replayed;
 
 	if (!has_probe || cluster_controller_unchecked(cl))
 		return false;

@@ -569,6 +569,20 @@ static enum stop_verdict verdict_of(const struct whatif *wi)
 	return verdict == STOP_SAFE && wi->doubt.kind != STOP_NO_DOUBT ? STOP_UNKNOWN : verdict;
 }
 
+/* The quorum gets its place among the topics, by name. */
+static void survey_partitions(struct stop_survey *su)
+{
+	const struct cluster *cl = su->cl;
+	size_t quorum_at = cluster_topic_place(cl, QUORUM_TOPIC, NULL);
+
+	for (size_t i = 0; i < quorum_at; i++)
+		survey_topic(su, cl->topics[i]);
+	if (cl->kraft.quorum_fact.know == KNOW_PRESENT)
+		survey_quorum(su);
+	for (size_t i = quorum_at; i < cl->n_topics; i++)
+		survey_topic(su, cl->topics[i]);
+}
+
 static struct whatif whatif_of(const struct stop_question *question, const struct whatif *earlier)
 {
 	struct whatif wi = { .doubt.kind = STOP_NO_DOUBT, .ar = arena_new(0) };
@@ -578,7 +592,6 @@ static struct whatif whatif_of(const struct stop_question *question, const struc
 		.wi = &wi,
 		.earlier = earlier,
 		.defaults = defaults_new(cl) };
-	size_t quorum_at = cluster_topic_place(cl, QUORUM_TOPIC, NULL);
 
 	check_freshness(&su);
 	check_ids(&su);
@@ -591,12 +604,8 @@ static struct whatif whatif_of(const struct stop_question *question, const struc
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up)
 			check_broker(&su, cl->brokers[i]);
-	for (size_t i = 0; i < quorum_at; i++)
-		survey_topic(&su, cl->topics[i]);
-	if (cl->kraft.quorum_fact.know == KNOW_PRESENT)
-		survey_quorum(&su);
-	for (size_t i = quorum_at; i < cl->n_topics; i++)
-		survey_topic(&su, cl->topics[i]);
+	if (!cluster_has_left_zookeeper(cl)) /* a broker in KRaft mode would count as down */
+		survey_partitions(&su);
 	survey_end_next_leaders(&su);
 	ids_sort(&wi.to_start);
 	ids_sort(&wi.to_sync);

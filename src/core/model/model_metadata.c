@@ -444,14 +444,28 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 	return !was_up;
 }
 
+/* A broker that a migration has restarted in KRaft mode is only in Metadata. */
+static void note_listed_brokers(const struct telling *te)
+{
+	struct cluster *cl = &te->md->cl;
+	bool had_left = cluster_has_left_zookeeper(cl);
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		cl->brokers[i]->is_in_metadata = metadata_lists_broker(te->says, cl->brokers[i]->id);
+	if (cluster_has_left_zookeeper(cl) != had_left)
+		te->md->bits |= CHG_CLUSTER;
+}
+
 /* Without ZooKeeper's list, who is up is what the brokers say. */
 static void take_brokers(const struct telling *te)
 {
 	struct cluster *cl = &te->md->cl;
 	bool changed = cl->broker_ids_fact.know != KNOW_PRESENT;
 
-	if (!may_fill(&cl->broker_ids_fact))
+	if (!may_fill(&cl->broker_ids_fact)) {
+		note_listed_brokers(te);
 		return;
+	}
 	for (uint32_t i = 0; i < te->says->n_brokers; i++)
 		if (te->says->brokers[i].id >= 0) /* Kafka has no other; -1 is BROKER_NONE */
 			changed |= fill_broker(te, &te->says->brokers[i]);
@@ -540,7 +554,8 @@ static void take_controller(const struct telling *te)
 	te->md->bits |= cl->metadata_controller != says ? CHG_METADATA : 0;
 	cl->metadata_controller = says;
 	if (may_fill(&cl->controller_fact)) {
-		model_note_controller(te->md, says, 0);
+		if (!cluster_controller_may_be_random(cl))
+			model_note_controller(te->md, says, 0);
 		if (cl->controller_fact.know == KNOW_UNKNOWN || cl->controller.broker != says)
 			te->md->bits |= CHG_CLUSTER;
 		cl->controller_fact = model_fact(te->ev);
@@ -800,10 +815,12 @@ void model_reassigning(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
 	bool was_known = cl->reassigning_fact.know == KNOW_PRESENT;
+	/* Rule H11 of core/cluster/rules.md. */
+	bool is_for_controller = ev->id == cl->controller.broker || cluster_may_be_migrating(cl);
 
 	cl->brokers_seen = ev->seen;
 	cl->reassigning_fact = model_fact(ev);
-	model_set_stuck_list(md, ev->id == cl->controller.broker && str_same(ev->why, CONTROLLER_HANGS_TEXT));
+	model_set_stuck_list(md, is_for_controller && str_same(ev->why, CONTROLLER_HANGS_TEXT));
 	model_text_take(&cl->reassigning_why, &ev->why);
 	if (cl->reassigning_fact.is_forbidden)
 		cl->short_topic_at.ms = 0;

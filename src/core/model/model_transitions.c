@@ -49,6 +49,7 @@ void model_note_broker(struct model *md, struct broker *br, bool is_up)
 		return;
 	model_note(md, (struct transition){ kind, .broker = br->id });
 	br->recalled = (struct since){ 0 };
+	br->is_in_metadata = false;
 	if (is_up && br->disks)
 		br->disks->broker_returned = md->seen_mono;
 }

@@ -176,6 +176,10 @@ const char *problems_hung_controller_advice(const struct problems *tr, const str
 {
 	if (tr != NULL && forbids_election(tr))
 		return "Read the critical problem in the overview first. A restart can make it worse.";
+	if (cluster_in_migration(cl))
+		return "The cluster is migrating to KRaft. Start or repair its KRaft controllers, and stop no broker.";
+	if (cluster_may_be_migrating(cl))
+		return "The brokers are set up for a migration to KRaft. Check the KRaft controllers first, and stop no broker.";
 	if (problems_controller_is_new(tr, cl))
 		return "Wait, and stop no broker. A new controller first reads all partitions, and a restart begins that again.";
 	return arena_printf(ar, "If %scontroller.log shows no progress, restart broker %d. Kill it if its shutdown hangs. Stop no other broker.",

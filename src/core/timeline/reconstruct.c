@@ -622,7 +622,8 @@ void reconstruct_gap(struct timeline *tl, const struct world_facts *facts, struc
 	}
 	for (size_t i = 0; cluster_brokers_are_known(cl) && i < cl->n_brokers; i++)
 		compare_broker(&gs, cl->brokers[i]);
-	compare_controller(&gs);
+	if (!cluster_controller_may_be_random(cl))
+		compare_controller(&gs);
 	for (size_t i = 0; i < cl->n_topics; i++)
 		compare_topic(&gs, cl->topics[i]);
 	if (cl->topics_fact.know == KNOW_PRESENT && sees_as_much(gap->login, gap->before.login))

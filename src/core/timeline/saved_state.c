@@ -121,7 +121,7 @@ void saved_state_write(const struct cluster *cl, const char *login, wall_ms now,
 	char controller[IDS_MAX];
 
 	strbuf_printf(out, NAME "\t%d\n", FORMAT);
-	if (cl->controller_fact.know == KNOW_PRESENT)
+	if (cl->controller_fact.know == KNOW_PRESENT && !cluster_controller_may_be_random(cl))
 		put_fact(out, SAVED_CONTROLLER,
 			(struct saved_fact){ NULL, -1, cl->zk.controller_since,
 				.value = subject_ids(controller, &cl->controller.broker, 1) });

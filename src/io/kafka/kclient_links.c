@@ -65,6 +65,7 @@ static void put_missing_apis(const struct kconn *conn, struct link_info *li)
 	err_init(&err);
 	li->lacks_config_api = !kconn_choose(conn, WIRE_ALTER_CONFIGS, &version, &err);
 	li->is_other_server = kconn_is_foreign(conn);
+	li->is_migrating = kconn_is_migrating(conn);
 	li->keeps_offsets = !kconn_choose(conn, WIRE_OFFSET_DELETE, &version, &err);
 	if (kconn_choose(conn, WIRE_OFFSET_COMMIT, &version, &err))
 		li->lacks_fixed_expiry = version > WIRE_LAST_COMMIT_WITH_RETENTION;

@@ -263,6 +263,11 @@ bool kconn_is_kraft(const struct kconn *kc)
 	return kc->versions && wire_versions_are_kraft(kc->versions);
 }
 
+bool kconn_is_migrating(const struct kconn *kc)
+{
+	return kc->versions && kc->versions->is_migrating;
+}
+
 bool kconn_is_foreign(const struct kconn *kc)
 {
 	return kc->versions && wire_versions_are_foreign(kc->versions);

@@ -88,6 +88,7 @@ bool kconn_on_ready(struct kconn *kc, mono_ms now, struct err *err) __attribute_
 /* wire_versions_least_kafka of the broker; 0 before it has answered. */
 int kconn_least_version(const struct kconn *kc);
 bool kconn_is_kraft(const struct kconn *kc);
+bool kconn_is_migrating(const struct kconn *kc);
 /* The server isn't Apache Kafka (wire_versions_are_foreign). */
 bool kconn_is_foreign(const struct kconn *kc);
 /* When ready, in KRaft mode: the applied offset at the handshake; -1: none. */

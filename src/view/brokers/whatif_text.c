@@ -541,6 +541,8 @@ struct whatif_text whatif_text_of(
 		text.doubt =
 			arena_printf(ar, "The controller %s on broker %d, so no leader would move.",
 				is_new ? "is starting" : "hangs", question->cl->controller.broker);
+		if (cluster_may_be_migrating(question->cl))
+			text.doubt = "No controller answers, so no leader would move.";
 		text.advice = problems_hung_controller_advice(question->problems, question->cl, ar);
 	}
 	return text;

@@ -400,8 +400,9 @@ static struct cause_text no_controller(
 	if (cluster_controller_hangs(wr->cl)) {
 		bool is_new = problems_controller_is_new(wr->view->world->problems, wr->cl);
 
-		text.rest = arena_printf(wr->ar, ": it %s on broker %d",
-			is_new ? "is starting" : "hangs", wr->cl->controller.broker);
+		if (!cluster_may_be_migrating(wr->cl))
+			text.rest = arena_printf(wr->ar, ": it %s on broker %d",
+				is_new ? "is starting" : "hangs", wr->cl->controller.broker);
 		text.step =
 			problems_hung_controller_advice(wr->view->world->problems, wr->cl, wr->ar);
 		return text;

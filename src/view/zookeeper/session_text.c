@@ -119,7 +119,8 @@ static void put_warning(struct strbuf *sb, const struct cluster *cl, wall_ms wal
 			zk->reassign.shape == ZK_REASSIGN_QUOTED_IDS))
 		strbuf_put(sb, "The next controller election will fail. See view 1.");
 	else if (cluster_has_left_zookeeper(cl))
-		strbuf_put(sb, "MOVED TO KRAFT: ZooKeeper only has an old copy of this cluster");
+		strbuf_put(sb,
+			"MOVED TO KRAFT: ZooKeeper no longer shows all brokers of this cluster");
 	else if (cluster_in_migration(cl))
 		strbuf_put(
 			sb, "KRaft migration: a KRaft controller is active, ZooKeeper has a copy");
@@ -145,7 +146,9 @@ void zktext_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 	const char *advice = advice_for[co->cause];
 
 	if (cluster_has_left_zookeeper(cl))
-		strbuf_put(sb, "No broker is registered in ZooKeeper any more.\n" OPEN_BROKERS ".");
+		strbuf_put(sb,
+			"ZooKeeper doesn't show the brokers that run in KRaft mode.\n" OPEN_BROKERS
+			".");
 	if (cl->zk.loaded_once || co->state == CONN_UP || cl->topics_fact.know != KNOW_UNKNOWN)
 		return;
 	strbuf_printf(sb, "Connecting to ZooKeeper %s\n", servers);
@@ -244,8 +247,8 @@ static bool check_root(const struct cluster *cl, const char *servers, struct err
 			servers, cl->zk.root_missing ? cl->zk.root_missing : "/");
 	if (cluster_has_left_zookeeper(cl))
 		return err_set(err, ERR_NOT_FOUND,
-			"%s: the cluster has moved to KRaft, and ZooKeeper only has an old "
-			"copy. " OPEN_BROKERS,
+			"%s: brokers have moved to KRaft, and ZooKeeper doesn't show "
+			"them. " OPEN_BROKERS,
 			servers);
 	if (cluster_was_read(cl) && no_kafka)
 		return err_set(err, ERR_NOT_FOUND,

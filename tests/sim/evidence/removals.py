@@ -86,6 +86,7 @@ REMOVALS = {
     "H8": without(GRACE, "cl->election_until.ms = md->seen.ms + MODEL_GRACE_MS"),
     "H9": never(GRACE, "has_overslept(now.ms - cl->election_until.ms)"),
     "H10": never(FORWARDED, "needs->controller == fw->broker"),
+    "H11": without(METADATA, " || cluster_may_be_migrating(cl)"),
     "L1": always(ASKS, "!at.ms || now.ms < at.ms"),
     "L2": without(ASKS, "has_overslept(mono_since(now, at)) || "),
     "L3": (ASKS, "if (!as || expected(ln, as) < 0)",
