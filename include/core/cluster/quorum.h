@@ -45,6 +45,12 @@ enum standstill {
 /* How the last answer to DescribeCluster lists a broker. */
 enum registration { REGISTRATION_NONE, REGISTRATION_FENCED, REGISTRATION_ACTIVE };
 
+/* The last committed record, by an answer of the quorum. */
+struct commit {
+	int64_t offset;
+	mono_ms seen;
+};
+
 /* All zero unless the cluster runs in KRaft mode. */
 struct kraft_facts {
 	struct fact quorum_fact;
@@ -52,9 +58,9 @@ struct kraft_facts {
 	struct quorum quorum; /* the last one that was read */
 	wall_ms quorum_seen;  /* its time */
 	bool is_quorum_silent;
-	bool lags;         /* the broker hasn't reached `committed` in time */
-	int64_t committed; /* the last record, by an earlier answer of the quorum */
-	mono_ms committed_seen;
+	bool lags; /* the broker hasn't reached `compared` or `previous` in time */
+	/* Of the quorum's last two answers, and of the one that awaits a later offset. */
+	struct commit latest, previous, compared;
 	int32_t broker;          /* the broker that gives Metadata */
 	int64_t applied, newest; /* its applied offset, and the highest of any broker so far */
 	mono_ms advanced;        /* when the offset last rose; {0}: no offset is known */

@@ -100,6 +100,14 @@ static void confirm_metadata(struct cluster *cl, const struct event *ev)
 		cl->kraft.unchanged_until.ms = cl->kraft.asked.ms - TICK_MOST_MS;
 }
 
+/* An offset from before the broker's next fetch proves no lag. */
+static bool is_behind(const struct kraft_facts *kraft, struct commit commit)
+{
+	return kraft->applied < commit.offset &&
+		kraft->applied < kraft->quorum.high_watermark - 1 &&
+		mono_since(kraft->asked, commit.seen) >= QUORUM_TICK_MS;
+}
+
 void model_applied(struct model *md, struct event *ev)
 {
 	struct kraft_facts *kraft = &md->cl.kraft;
@@ -118,6 +126,7 @@ void model_applied(struct model *md, struct event *ev)
 	kraft->asked.ms = ev->seen.ms - ev->round_trip;
 	kraft->round_trip = ev->round_trip;
 	kraft->lags &= kraft->applied < kraft->quorum.high_watermark - 1;
+	kraft->lags |= is_behind(kraft, kraft->previous);
 	if (!kraft->advanced.ms || kraft->applied > kraft->newest) {
 		kraft->has_advanced = kraft->advanced.ms != 0;
 		kraft->newest = kraft->applied;
@@ -152,14 +161,14 @@ static void compare_offsets(struct kraft_facts *kraft, const struct event *ev)
 		ev->u.quorum.high_watermark < kraft->newest)
 		kraft->newest = kraft->applied;
 	int64_t committed = ev->u.quorum.high_watermark - 1;
-	bool is_lower = kraft->applied < committed && kraft->applied < kraft->committed;
+	bool is_lower = kraft->applied < committed && kraft->applied < kraft->compared.offset;
 
-	/* An offset from before the broker's next fetch proves no lag. */
-	if (is_lower && mono_since(kraft->asked, kraft->committed_seen) < QUORUM_TICK_MS)
+	kraft->previous = kraft->latest;
+	kraft->latest = (struct commit){ .offset = committed, .seen = ev->seen };
+	if (is_lower && mono_since(kraft->asked, kraft->compared.seen) < QUORUM_TICK_MS)
 		return;
-	kraft->lags = is_lower;
-	kraft->committed = committed;
-	kraft->committed_seen = ev->seen;
+	kraft->lags = is_lower || (is_behind(kraft, kraft->previous) && kraft->applied < committed);
+	kraft->compared = kraft->latest;
 }
 
 static void take_quorum(struct model *md, struct event *ev)

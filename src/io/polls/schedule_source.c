@@ -426,7 +426,10 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 	if (all_are_worse)
 		return is_repeated || has_open_question(sched);
 	/* A cache that has just changed may be ahead of the others. */
-	if (!all_agree || !is_repeated || second->differs_since.ms > asked.ms)
+	bool is_spreading =
+		source->is_settled && mono_since(asked, source->since) < CACHE_SPREAD_MS;
+
+	if (!all_agree || !is_repeated || is_spreading || second->differs_since.ms > asked.ms)
 		return false;
 	/* The controller's cache is usually the first to show a fault. */
 	return source->id != source->controller || br->view.n_lagging >= own->n_lagging;

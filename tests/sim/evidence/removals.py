@@ -64,7 +64,7 @@ REMOVALS = {
     "Q3": never(MODEL_KRAFT, "(ev->id != kraft->broker || kraft->applied < kraft->newest)"),
     "Q4": without(DUE, " || (asked.ms && can_repeat)"),
     "Q5": never(KRAFT, "slot->view.offset < least->offset - n_ticks"),
-    "Q6": (MODEL_KRAFT, "kraft->lags = is_lower", "kraft->lags = false"),
+    "Q6": (MODEL_KRAFT, "return kraft->lags || stays_behind(kraft) ?", "return stays_behind(kraft) ?"),
     "Q7": (MODEL_KRAFT, "? mono_since(kraft->asked, kraft->advanced) : 0",
            "? mono_since(now, kraft->advanced) : 0"),
     "Q8": always(MODEL_KRAFT, "cl->kraft.is_shared || cluster_brokers_up(cl) < 2"),
