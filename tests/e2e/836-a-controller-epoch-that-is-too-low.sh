@@ -38,6 +38,13 @@ ok '... by this name' says 'UNHEALTHY .*controller epoch too low'
 is '... and no broker is safe to stop' "$(exit_status safe-to-stop 2)" 5
 ok '... for this reason' says 'controller epoch too low'
 
+stopped=$(date -u +%T)
+must sandbox stop-broker 2
+exit_status status >/dev/null
+since=$(sed -nE 's/.*Broker 2 is down since ([0-9:]{8}).*/\1/p' "$scratch/answer.log")
+ok 'an old state node does not date a stop' test -n "$since" -a ! "$since" \< "$stopped"
+must sandbox start-broker 2
+
 console_start 160x50 --zookeeper "$KAFOPS_ZK" --view overview
 wait_text 'controller epoch too low'
 keys Enter

@@ -302,6 +302,12 @@ static struct clue broker_clue(
 	return clue;
 }
 
+/* The controller hasn't written this state since the broker's death, or can't write it. */
+static bool is_from_lifetime(const struct partition *pt, int32_t broker)
+{
+	return pt->leader >= 0 && ids_has(pt->isr, pt->n_isr, broker);
+}
+
 static void collect_writes(struct gap_search *gs, const struct topic *tp)
 {
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
@@ -309,7 +315,8 @@ static void collect_writes(struct gap_search *gs, const struct topic *tp)
 			i++) {
 			struct broker_summary *summary = summary_of(gs, pt->ids[i]);
 
-			if (cluster_broker_alive(gs->cl, pt->ids[i]) == KNOW_ABSENT)
+			if (cluster_broker_alive(gs->cl, pt->ids[i]) == KNOW_ABSENT &&
+				!is_from_lifetime(pt, pt->ids[i]))
 				*array_push(summary->writes, summary->n_writes,
 					summary->cap_writes) = pt->changed;
 		}
