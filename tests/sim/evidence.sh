@@ -25,5 +25,9 @@ for seed in 12489 13837 22798 27649 36074 50128 50330 700087 701877 900498 11034
     ok "history $seed still fails, but with no wrong reassurance" \
         grep -qE '^# history .*: (invented fault|no answer when healthy)' <(failures 1 "$seed")
 done
+# In both, a peer shows a fault, and the verdict still rests on the source's old cache.
+for seed in 1204753 1206095; do
+    ok "history $seed still has a wrong reassurance" grep -q 'wrong reassurance' <(failures 1 "$seed")
+done
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing
