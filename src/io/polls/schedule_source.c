@@ -218,6 +218,14 @@ static bool can_answer(const struct polled_broker *br)
 	return br && !is_bootstrap(br) && !br->has_failed && !br->is_silent;
 }
 
+/* A verdict waits for the source's next answer. The first round has its own comparison. */
+static bool has_open_question(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+
+	return source->is_settled && !sched->once && source->asked.ms < sched->question.ms;
+}
+
 /* The controller, and brokers with distant ids, which are less likely to share a rack. */
 static void choose_peers(struct schedule *sched)
 {
@@ -225,11 +233,16 @@ static void choose_peers(struct schedule *sched)
 	int32_t lowest = BROKER_NONE, highest = BROKER_NONE, controller = BROKER_NONE;
 	/* The controller's peers can answer while it becomes the source. */
 	bool is_switching = source->next != BROKER_NONE && source->next == source->controller;
+	const struct polled_broker *named = target_find(sched, source->controller);
+	/* Rules S2 and S8. If the controller will answer a question, it can't be its own peer. */
+	bool takes_over = has_open_question(sched) && source->next == BROKER_NONE &&
+		can_answer(named) && !named->outvoted.ms && !source->awaits_new_controller;
+	int32_t next = is_switching || takes_over ? source->controller : source->id;
 
 	for (size_t i = 0; i < sched->n_brokers; i++) {
 		const struct polled_broker *br = sched->brokers[i];
 
-		if (!can_answer(br) || br->id == (is_switching ? source->next : source->id))
+		if (!can_answer(br) || br->id == next)
 			continue;
 		if (br->id == source->controller) {
 			controller = br->id;
@@ -372,14 +385,6 @@ void schedule_listed_moves(struct schedule *sched, size_t n_moves, mono_ms now)
 }
 
 /* ---- another source ---- */
-
-/* A verdict waits for the source's next answer. The first round has its own comparison. */
-static bool has_open_question(const struct schedule *sched)
-{
-	const struct source_check *source = &sched->source;
-
-	return source->is_settled && !sched->once && source->asked.ms < sched->question.ms;
-}
 
 static void switch_to(struct schedule *sched, int32_t id)
 {
