@@ -125,18 +125,29 @@ verb_heal_remote() { restore_folder "$dir/tiered/kafka-tiered-storage"; }
 
 # ---- failures ----
 
+# exchange PATH: swaps it with PATH.away in one step. A broker would recreate a folder that is missing.
+exchange()
+{
+    python3 -c '
+import ctypes, os, sys
+AT_FDCWD, RENAME_EXCHANGE = -100, 2
+path = os.fsencode(sys.argv[1])
+sys.exit(ctypes.CDLL(None).renameat2(AT_FDCWD, path, AT_FDCWD, path + b".away", RENAME_EXCHANGE))' "$1" ||
+        die "can't exchange $1 and $1.away"
+}
+
 replace_by_file()
 {
     [ -d "$1" ] || die "$1 isn't a dir (failed already?)"
-    mv "$1" "$1.away"
-    printf 'not a dir\n' >"$1"
+    printf 'not a dir\n' >"$1.away"
+    exchange "$1"
 }
 
 restore_folder()
 {
     [ -d "$1.away" ] || die "$1 hasn't failed"
-    rm -f "$1"
-    mv "$1.away" "$1"
+    exchange "$1"
+    rm "$1.away"
 }
 
 # ---- log dirs ----
