@@ -112,7 +112,7 @@ struct watcher {
 struct history {
 	struct sim *sim;
 	char title[100];
-	const char *wanted; /* the history is played only if its title has this text */
+	const char *wanted; /* the history is played only if its title has this pattern */
 	struct true_cluster cluster;
 	uint64_t random; /* of the steps, so that a change of kafops doesn't change them */
 	struct link link;
@@ -122,6 +122,7 @@ struct history {
 	int victim, partner;
 	int stale; /* has the old cache, or is NOBODY */
 	struct watcher console, command;
+	bool hides_shrink; /* the controller's old cache lacks a short ISR, and so may the sample */
 	bool has_ended;
 	bool is_verbose;    /* the tape has each answer of a broker */
 	uint64_t n_answers; /* that the judge has compared with the truth */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One history: a link, routine work, and a fault with its repair. One cache may be old meanwhile.
  */
+#include <fnmatch.h>
+
 #include "base/array.h"
 #include "base/minmax.h"
 #include "evidence.h"
@@ -293,12 +295,6 @@ static void shrunk_isr(struct history *history)
 {
 	struct true_cluster *cluster = &history->cluster;
 	bool is_sampled = !cluster->is_kraft && cluster->n_topics > SAMPLED_NAMES;
-
-	/* A known limit (tests/sim/README). */
-	if (is_sampled && history->stale == true_now(cluster)->controller) {
-		no_fault(history);
-		return;
-	}
 	struct true_state *next = change_begin(history);
 	int topic = cluster->n_topics - 2;
 
@@ -307,6 +303,7 @@ static void shrunk_isr(struct history *history)
 	struct true_partition *partition = &next->partitions[cluster->topics[topic].first];
 
 	history->partner = partition->leader;
+	history->hides_shrink = is_sampled && history->stale == next->controller;
 	partition->isr = (uint8_t)bit(partition->leader);
 	change_end(history, "the ISR of %s-0 shrinks to %d", cluster->topics[topic].name,
 		id_of(history, partition->leader));
@@ -507,6 +504,14 @@ static void end_watchers(struct history *history)
 	watcher_report(&history->command);
 }
 
+static bool is_wanted(const struct history *history)
+{
+	SCOPED_STRBUF(pattern);
+
+	strbuf_printf(&pattern, "*%s*", history->wanted);
+	return fnmatch(pattern.s, history->title, FNM_EXTMATCH) == 0;
+}
+
 void history_play(void *arg)
 {
 	static const char *const caches[] = { "current", "lagging", "frozen" };
@@ -527,7 +532,7 @@ void history_play(void *arg)
 	str_printf(history->title, sizeof(history->title), "%s, %s, %s link, %s cache",
 		history->cluster.is_kraft ? "KRaft" : "ZooKeeper mode", faults[fault].name, link,
 		caches[cache]);
-	if (!strstr(history->title, history->wanted))
+	if (!is_wanted(history))
 		return;
 	sim_say(history->sim,
 		"%d brokers, controller %d, %d topics; delay %lld, transfer %lld, work %lld, "
