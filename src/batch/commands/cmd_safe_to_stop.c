@@ -23,7 +23,7 @@ struct stop_job {
 	struct whatif wi;
 	struct whatif_text text; /* in wi.ar */
 	struct effect *rows;     /* those to print; wi owns them */
-	mono_ms unlisted_at;     /* when another answer first contradicted Metadata; {0}: never */
+	mono_ms recheck_at;      /* another answer has contradicted Metadata; {0}: none has */
 };
 
 static void load(void *ctx, size_t at, struct value *values)
@@ -172,6 +172,12 @@ static bool misses_topic(const struct batch_job *job)
 	return tp && tp->config_asked.ms && tp->config_fact.know == KNOW_UNKNOWN;
 }
 
+/* A cache may not show a new or deleted topic yet. */
+static bool awaits_caches(const struct batch_job *job)
+{
+	return job->mono.ms < job->stop->recheck_at.ms;
+}
+
 static void ask_again(struct batch_job *job)
 {
 	struct stop_job *stop = job->stop;
@@ -180,8 +186,10 @@ static void ask_again(struct batch_job *job)
 
 	batch_date_answer(job);
 	whatif_update(&stop->wi, &stop->question);
-	if ((stop->wi.doubt.kind == STOP_UNLISTED || misses_topic(job)) && !stop->unlisted_at.ms)
-		stop->unlisted_at = job->mono;
+	/* Rule V9. */
+	if ((stop->wi.doubt.kind == STOP_UNLISTED || misses_topic(job)) && !stop->recheck_at.ms)
+		stop->recheck_at.ms = job->mono.ms + CACHE_LAG_MS;
+	mono_ms recheck = awaits_caches(job) ? (mono_ms){ 0 } : stop->recheck_at;
 	mono_ms awaited = whatif_awaits_metadata_from(&stop->wi, &stop->question);
 	bool advises_restart = whatif_offers_consent(&stop->wi) && job->opt->output != OUTPUT_JSON;
 	const char **topics =
@@ -192,8 +200,8 @@ static void ask_again(struct batch_job *job)
 		(struct need){ .facts = NEED_OVERRIDES |
 				(whatif_needs_recent(&stop->wi) ? NEED_RECENT : 0),
 			.asks = whatif_list.asks,
-			.sizes_from = stop->unlisted_at,
-			.metadata_from = mono_latest(stop->unlisted_at, awaited),
+			.sizes_from = recheck,
+			.metadata_from = mono_latest(recheck, awaited),
 			.topics = topics,
 			.n_topics = n });
 	session_declare(job->world.ss, job, &needs);
@@ -208,14 +216,14 @@ static bool rechecks_unlisted(const struct batch_job *job)
 	const struct stop_job *stop = job->stop;
 	const struct broker *br = cluster_broker_find(job->cl, stop->wi.doubt.node);
 	bool awaits_metadata =
-		evidence_since(job->cl, EVIDENCE_SOURCE, stop->unlisted_at).gap == GAP_PENDING;
+		evidence_since(job->cl, EVIDENCE_SOURCE, stop->recheck_at).gap == GAP_PENDING;
 
 	if (misses_topic(job))
 		return awaits_metadata;
 	if (stop->wi.doubt.kind != STOP_UNLISTED || !br ||
 		cluster_broker_accepts(br) != KNOW_PRESENT)
 		return false;
-	return br->disks_asked.ms < stop->unlisted_at.ms || awaits_metadata;
+	return br->disks_asked.ms < stop->recheck_at.ms || awaits_metadata;
 }
 
 /* Answers that can change the verdict are on their way. */
@@ -268,7 +276,10 @@ static void await_verdict(struct batch_job *job)
 			say_waiting(job);
 			has_said = true;
 		}
-		if (!batch_wait(job, deadline, -1) || job->loop.signal)
+		dur_ms turn =
+			awaits_caches(job) ? mono_since(job->stop->recheck_at, job->mono) : -1;
+
+		if (!batch_wait(job, deadline, turn) || job->loop.signal)
 			return;
 	}
 }
