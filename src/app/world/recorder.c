@@ -255,6 +255,7 @@ static void notice_suspension(struct recorder *rc, wall_ms before)
 		rc->since = rc->mono;
 }
 
+/* Rule L6. */
 static void update_phase(struct recorder *rc)
 {
 	const struct cluster *cl = rc->facts->cl;

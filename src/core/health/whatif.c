@@ -626,7 +626,7 @@ void whatif_update(struct whatif *wi, struct stop_question *question)
 		question->since = mono_latest(question->since, question->cl->brokers_seen);
 }
 
-/* `since` moves on while a doubt lasts, so a reading for it would be too early. */
+/* Rule V10. `since` moves on while a doubt lasts, so a reading for it would be too early. */
 mono_ms whatif_awaits_metadata_from(const struct whatif *wi, const struct stop_question *question)
 {
 	bool is_settled = wi->doubt.kind == STOP_PENDING && wi->to_start.n == 0;

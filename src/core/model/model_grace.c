@@ -43,7 +43,7 @@ void model_grace_new_partition(struct model *md, struct topic *tp, struct partit
 
 /* ---- moves ---- */
 
-/* The assignment and the ISR are two znodes or two answers, and one of them is older. */
+/* Rule G2. The assignment and the ISR are two znodes or two answers, and one of them is older. */
 static void await_other_fact(struct model *md, struct topic *tp, struct partition *pt)
 {
 	bool is_news = !(pt->flags & PT_UNDER) && pt->grace_until.ms == 0;
@@ -96,9 +96,9 @@ static bool controller_drops_live_replica(
 }
 
 /*
- * A move that only removes replicas is never listed as a reassignment. In ZooKeeper mode, the
- * controller shrinks its ISR first, as for a broker that shuts down, and then its replicas. It ends
- * one move at a time, so a second such partition in the same answer is a fault.
+ * Rule G3. A move that only removes replicas is never listed as a reassignment. In ZooKeeper mode,
+ * the controller shrinks its ISR first, as for a broker that shuts down, and then its replicas. It
+ * ends one move at a time, so a second such partition in the same answer is a fault.
  */
 bool model_grace_holds_state(struct model *md, const struct topic *tp, const struct partition *pt,
 	const struct md_partition *mp)
@@ -133,6 +133,7 @@ bool model_grace_is_holding(const struct model *md)
 
 /* ---- the controller ---- */
 
+/* Rule H8. */
 void model_grace_controller(struct model *md)
 {
 	struct cluster *cl = &md->cl;
@@ -171,7 +172,7 @@ static void settle_topic(struct model *md, struct topic *tp, wall_ms now)
 		model_judge_topic(md, tp, &(struct turn){ .at = now, .seen = now });
 }
 
-/* A process that was suspended has had no chance to see the new controller. */
+/* Rule H9. A process that was suspended has had no chance to see the new controller. */
 static void settle_election(struct model *md, wall_ms now)
 {
 	struct cluster *cl = &md->cl;

@@ -194,8 +194,10 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 
 		changed = fill_state(te, tp, pt, mp);
 		model_grace_state(te->md, tp, pt);
+		/* Rule G4. */
 		if (may_move)
 			model_grace_assignment(te->md, tp, pt);
+		/* Rule G5. */
 		if (may_move && health_misses_any(pt) && te->md->cl.topics_fact.know == KNOW_PRESENT)
 			te->md->cl.short_topic_at = te->ev->seen;
 	}
@@ -393,6 +395,7 @@ static void take_absences(const struct telling *te)
 		if (cl->topics[i]->md_visible)
 			model_observe_report(te->md, te->ev, cl->topics[i]->name, KNOW_ABSENT);
 	}
+	/* Rule V8. */
 	if (fills && !model_grace_is_holding(te->md))
 		cl->topics_fact = model_fact(te->ev);
 	cl->metadata_fact = model_fact(te->ev);

@@ -337,6 +337,7 @@ bool problems_controller_is_new(const struct problems *tr, const struct cluster 
 			elected = change->at;
 	if (tr == NULL || elected.ms == 0)
 		return false;
+	/* Rule H4. */
 	return cluster_age(cl, elected, tr->now) < (dur_ms)cl->n_partitions * LOAD_PARTITION_MS;
 }
 

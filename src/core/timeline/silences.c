@@ -6,6 +6,7 @@
 #include "core/timeline/causes.h"
 #include "subjects.h"
 
+/* Rule L8. */
 static void add_event(
 	struct timeline *tl, const struct cluster *cl, const struct silence *si, const char *length)
 {
@@ -25,7 +26,7 @@ static void add_event(
 	}
 }
 
-/* False: forget the broker until it answers. */
+/* Rule L7. False: forget the broker until it answers. */
 static bool follow(struct silence *si, struct timeline *tl, const struct cluster *cl, wall_ms now)
 {
 	const struct broker *br = cluster_broker_find(cl, si->broker);

@@ -125,6 +125,7 @@ static bool may_send(const struct forwarded *fw)
 
 static void send_next(struct forwarded *fw)
 {
+	/* Rule H3. */
 	struct request_channel channel = { .conn = fw->conn,
 		.broker = fw->broker,
 		.timeout = fw->kc->is_kraft ? deadline(fw) : OPEN_PROBE_MS,
@@ -161,7 +162,8 @@ static void connect_broker(struct forwarded *fw, const struct klink *link)
 		struct kconn_where where =
 			kclient_where(kc, klink_broker(link), link->host, link->port);
 
-		where.lookup_timeout_ms = where.ready_timeout_ms; /* it says nothing about Kafka */
+		/* Rule F1. A lookup says nothing about Kafka. */
+		where.lookup_timeout_ms = where.ready_timeout_ms;
 		where.ready_timeout_ms = deadline(fw);
 		fw->broker = link->id;
 		fw->is_reused = false;
@@ -268,7 +270,7 @@ static bool blames_controllers(const struct forwarded *fw)
 	return has_answered(fw->kc, used, late) && !awaits_offset;
 }
 
-/* A connection that fails, or a broker that hangs, proves nothing about the controllers. */
+/* Rule F5. A failed connection, or a broker that hangs, proves nothing about the controllers. */
 static void lose_connection(struct forwarded *fw, const struct err *err)
 {
 	enum { RETRIES_MAX = 3 };
@@ -289,6 +291,7 @@ static void lose_connection(struct forwarded *fw, const struct err *err)
 
 /* ---- ZooKeeper mode: whether the controller hangs ---- */
 
+/* Rule H2. */
 static void take_progress(struct forwarded *fw, uint64_t progress, mono_ms watched)
 {
 	if (progress != fw->progress)
@@ -357,6 +360,7 @@ static void repeat_dropped_probe(struct forwarded *fw)
 	}
 }
 
+/* Rule H1. */
 static void judge_controller(struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;
@@ -403,6 +407,7 @@ void forwarded_turn(struct forwarded *fw)
 	if (!fw->conn)
 		return;
 	if (!kconn_on_ready(fw->conn, fw->kc->now, &err)) {
+		/* Rule F6. */
 		if (fw->kc->until.ms && has_overslept(mono_since(fw->kc->now, fw->kc->until)))
 			disconnect(fw);
 		else

@@ -62,6 +62,7 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 	bool can_repeat =
 		sched->kraft.has_dropped && !kraft_drops_metadata(sched, sched->kraft.source);
 
+	/* Rule Q4. */
 	if (sent.ms < asked.ms || (asked.ms && can_repeat))
 		return due;
 	if (sent.ms >= mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms)
@@ -101,6 +102,7 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 
 	if (due.ms && slot == sched->metadata && sched->times.is_alone && !slot->is_refused)
 		due = mono_earliest(due, metadata_due_early(sched));
+	/* Rule S2. */
 	if (slot == sched->metadata)
 		due = mono_latest(due, source_awaits_peers_until(sched));
 	return due.ms ? mono_earliest(due, kraft_due_early(sched, slot)) : due;
@@ -248,7 +250,7 @@ void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms 
 	int64_t rate = timer->pace->bytes_per_s;
 	dur_ms waited = mono_since(now, timer->sent), took = waited;
 
-	/* One pause of the broker, the network or kafops says nothing about the cost of a poll. */
+	/* Rule L4. One pause, wherever it was, says nothing about the cost of a poll. */
 	if (waited >= sched->times.silent && slot->is_first_over)
 		took = dur_sooner(waited, slot->waited);
 	slot->waited = waited;

@@ -20,7 +20,7 @@ mono_ms kraft_due_early(const struct schedule *sched, const struct slot *slot)
 
 	if (!slot->type->hint_apart || !stepped.ms)
 		return (mono_ms){ 0 };
-	/* The offset stands still, or its answer is late. Only the quorum can explain that. */
+	/* Rule Q10. Only the quorum can explain why the offset stands still, or is late. */
 	if (slot == sched->kraft.quorum && is_offset_readable(sched))
 		return mono_latest(rested, (mono_ms){ stepped.ms + STANDSTILL_CHECK_MS });
 	return sent.ms < sched->kraft.hinted.ms + CACHE_LAG_MS ? rested : (mono_ms){ 0 };
@@ -35,7 +35,7 @@ static bool awaits_tick(const struct schedule *sched)
 		mono_since(sched->kraft.asked, hint->stepped) < TICK_LATE_MS;
 }
 
-/* The last answer lags behind the quorum by more records than ticks can explain. */
+/* Rule Q5. The last answer lags behind the quorum by more records than ticks can explain. */
 static bool is_behind(const struct schedule *sched, const struct slot *slot)
 {
 	const struct known_offset *least = &sched->kraft.least;
@@ -179,9 +179,11 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	sched->kraft.asked = sched->kraft.applied->timer.sent;
 	if (id != sched->kraft.preferred && target_best(sched, now) == target_find(sched, id))
 		sched->kraft.preferred = id;
+	/* Rule Q1. */
 	if (hint_take(hint, offset, now))
 		take_hint(sched, now);
 	is_news |= mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS;
+	/* Rule Q2. */
 	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS)
 		target_prefer_next(sched, id, now);
 	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
