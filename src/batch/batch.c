@@ -533,8 +533,9 @@ static bool finish_reading(struct answer *an, struct readings *rs, const struct 
 	if (controller_may_be_busy(before) && controller_progress(job->cl) == controller_progress(before))
 		return false;
 	bool has_lost_brokers = asked_has_failed(&an->asking.brokers) && !asked_has_failed(&earlier->brokers);
+	bool has_found_controller = cluster_awaits_controller(before) && !cluster_is_stale(job->cl); /* rule G1 */
 
-	return !has_lost_brokers && !asked_has_failed(&an->asking.zookeeper);
+	return (!has_lost_brokers || has_found_controller) && !asked_has_failed(&an->asking.zookeeper);
 }
 
 /* Replaces the session with a later one. False: the earlier one still counts. */
@@ -544,6 +545,7 @@ static bool read_again(struct answer *an, struct readings *rs)
 	struct err err = { 0 };
 	mono_ms from = behaviour_of(an->job.cl)->is_polled ? cluster_as_of(an->job.cl) : rs->last_begun;
 
+	/* Rule G7. */
 	while (batch_wait(&an->job, (mono_ms){ from.ms + TRANSIENT_MS }, -1))
 		continue;
 	if (an->job.loop.signal)

@@ -128,6 +128,7 @@ libio_a_SOURCES = \
 	src/io/polls/schedule_due.c \
 	src/io/polls/schedule_kraft.c \
 	src/io/polls/schedule_parts.h \
+	src/io/polls/schedule_sample.c \
 	src/io/polls/schedule_source.c \
 	src/io/polls/schedule_target.c \
 	src/io/polls/short_isrs.c \

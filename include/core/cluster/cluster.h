@@ -333,6 +333,7 @@ struct cluster {
 	struct transitions transitions;
 	size_t n_sized;              /* the sum of topic.n_sized */
 	size_t n_configs_refused;    /* topics whose config a broker has refused */
+	struct confirmation confirmation;
 };
 
 /*

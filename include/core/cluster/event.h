@@ -21,6 +21,7 @@
 #include "base/strset.h"
 #include "core/cluster/config_answers.h"
 #include "core/cluster/eligible.h"
+#include "core/cluster/freshness.h"
 #include "core/cluster/offsets.h"
 #include "core/cluster/polls.h"
 #include "core/cluster/quorum.h"
@@ -251,6 +252,8 @@ struct event {
 	} u;
 	struct event_raw *raw;
 	struct event *next;  /* link of whoever holds it */
+	mono_ms reached;     /* EV_APPLIED: a broker had reported this offset by then; {0}: unknown */
+	struct confirmation confirmation; /* of each event from the brokers */
 };
 
 /* Empties it. */

@@ -16,6 +16,13 @@ struct cluster;
 struct fact;
 struct partition;
 
+/* Without ZooKeeper, in ZooKeeper mode: what other brokers say about the source of Metadata. */
+struct confirmation {
+	bool is_due;             /* false: the cluster has no such source, or this is a recording */
+	bool is_source_changing; /* another broker is about to replace its answer */
+	mono_ms as_of; /* they have shown nothing newer or worse up to then; {0}: not yet */
+};
+
 /* What a verdict needs. Each also needs a source that works. */
 enum {
 	EVIDENCE_SOURCE = 0,
@@ -27,12 +34,14 @@ enum {
 	EVIDENCE_ONE_MOMENT = 1 << 5,   /* no later answer contradicts the partitions */
 	EVIDENCE_RECENT = 1 << 6,       /* at most one reading behind; declare NEED_RECENT */
 	EVIDENCE_CONTROLLER = 1 << 7,   /* in ZooKeeper mode, it works off its queue */
+	EVIDENCE_CONFIRMED = 1 << 8,    /* by other brokers, since the question of evidence_since */
 	EVIDENCE_CURRENT = EVIDENCE_ONE_MOMENT | EVIDENCE_RECENT,
 
 	EVIDENCE_FOR_HEALTH = EVIDENCE_QUORUM | EVIDENCE_ONE_MOMENT,
 	EVIDENCE_FOR_WAIT = EVIDENCE_QUORUM | EVIDENCE_TOPICS,
 	EVIDENCE_FOR_STOP = EVIDENCE_QUORUM | EVIDENCE_SAME_CLUSTER | EVIDENCE_BROKERS |
-		EVIDENCE_TOPICS | EVIDENCE_PROBE | EVIDENCE_CONTROLLER | EVIDENCE_CURRENT,
+		EVIDENCE_TOPICS | EVIDENCE_PROBE | EVIDENCE_CONTROLLER | EVIDENCE_CONFIRMED |
+		EVIDENCE_CURRENT,
 	EVIDENCE_FOR_START = EVIDENCE_CURRENT, /* of a partition in a run */
 	/* A pause, a cancel and a change of throttles pass these two, and must never wait. */
 	EVIDENCE_FOR_REQUEST = EVIDENCE_QUORUM | EVIDENCE_PROBE,
@@ -70,6 +79,8 @@ const char *cluster_controller_unchecked(const struct cluster *cl);
 bool cluster_awaits_rereading(const struct cluster *cl);
 /* All partitions show what happened before this time. */
 mono_ms cluster_as_of(const struct cluster *cl);
+/* The same for a display, which also shows that the other brokers' confirmation is overdue. */
+mono_ms cluster_confirmed_as_of(const struct cluster *cl);
 /* Each broker that is connected has taken LINK_FAST_MS or longer for its last answer. */
 bool cluster_answers_slowly(const struct cluster *cl);
 #define SLOW_BROKERS_TEXT "the brokers answer slowly"

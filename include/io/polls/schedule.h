@@ -12,6 +12,7 @@
 #ifndef IO_POLLS_SCHEDULE_H
 #define IO_POLLS_SCHEDULE_H
 
+#include "core/cluster/freshness.h"
 #include "core/cluster/metadata.h"
 #include "io/polls/needs.h"
 #include "io/polls/poll.h"
@@ -73,6 +74,8 @@ bool schedule_drop_if_old(
 /* Without ZooKeeper, after schedule_answered. `judges`: other brokers also confirm partitions. */
 void schedule_source_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, bool judges, mono_ms now);
+/* How far the peers have confirmed the last such answer. */
+struct confirmation schedule_confirmation(struct schedule *sched);
 /* The first round compares all partitions with a peer, as each later question does. */
 void schedule_begin_whole(struct schedule *sched);
 /* The topics for the POLL_PEER_METADATA that goes to this broker now (NULL: all), and its answer.

@@ -520,7 +520,7 @@ static void confirm_end(struct waiting *wa)
 				wa->confirm_from = job->mono;
 			need.metadata_from = wa->confirm_from;
 			if (job->opt->from != FROM_ZOOKEEPER)
-				needs |= EVIDENCE_CONTROLLER;
+				needs |= EVIDENCE_CONTROLLER | EVIDENCE_CONFIRMED;
 		}
 		struct evidence evidence = evidence_since(job->cl, needs, need.metadata_from);
 

@@ -61,7 +61,7 @@ static bool has_lost_brokers(const struct cluster *cl)
 	return cl->n_links_up == 0 ? has_tried : !has_answering_broker(cl);
 }
 
-/* The controller may have moved before its broker fell silent. The next source will show that. */
+/* Rule V6. The controller may have moved, and the next source will show that. */
 static bool awaits_other_source(const struct cluster *cl, const struct broker *controller)
 {
 	if (!controller || !cluster_broker_is_silent(cl, controller))
@@ -103,12 +103,20 @@ static struct evidence staleness_of_answers(const struct cluster *cl)
 	if (cluster_is_electing(cl))
 		return (struct evidence){ GAP_OLD_CACHE, "the controller is changing",
 			"The brokers are electing a controller. Try again in a moment." };
+	bool lacks_controller = cl->controller_fact.know != KNOW_PRESENT || !controller ||
+		cl->lacks_controller || cluster_broker_is_silent(cl, controller);
+	bool is_first_reading = cl->asked_fact.know == KNOW_UNKNOWN;
+
+	/* Rule V6. A source that is being replaced proves no fault. */
+	if (cl->confirmation.is_source_changing && (lacks_controller || is_first_reading))
+		return (struct evidence){ GAP_OLD_CACHE, "waiting for another broker",
+			"The brokers report different data, and kafops is querying another one. "
+			"Try again in a moment." };
 	if (awaits_other_source(cl, controller))
 		return (struct evidence){ GAP_OLD_CACHE, "waiting for another broker",
 			"A broker has stopped answering, and kafops is querying another one. "
 			"Try again in a moment." };
-	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
-		cluster_broker_is_silent(cl, controller))
+	if (lacks_controller)
 		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;
 	if (cl->is_overdue)
 		return (struct evidence){ GAP_OLD_CACHE, "ZooKeeper may be down",
@@ -251,7 +259,7 @@ static struct evidence check_one_moment(const struct cluster *cl)
 	return cl->outdated_at.ms || cluster_awaits_rereading(cl) ? pending : enough;
 }
 
-/* A reading is recent when it arrives, however slow the link or busy the cluster is. */
+/* Rule V2. A reading is recent when it arrives, however slow the link or busy the cluster is. */
 static struct evidence check_recent(const struct cluster *cl)
 {
 	dur_ms limit = RECENT_MS + RECENT_READINGS * cl->metadata_fact.round_trip;
@@ -286,6 +294,7 @@ struct evidence evidence_for(const struct cluster *cl, unsigned needs)
 	return found;
 }
 
+/* Rules V1, V3 and V11. */
 struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms asked)
 {
 	struct evidence found = evidence_for(cl, needs);
@@ -293,6 +302,8 @@ struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms
 
 	if (needs & EVIDENCE_CONTROLLER)
 		is_older |= awaits_controller_probe(cl, asked);
+	if ((needs & EVIDENCE_CONFIRMED) && cl->confirmation.is_due)
+		is_older |= cl->confirmation.as_of.ms < asked.ms;
 	if (!found.gap && is_older)
 		return pending;
 	return found;
@@ -301,6 +312,16 @@ struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms
 mono_ms cluster_as_of(const struct cluster *cl)
 {
 	return mono_latest(fact_as_of(cl, &cl->topics_fact, cl->now), cl->kraft.unchanged_until);
+}
+
+/* Rule V12. */
+mono_ms cluster_confirmed_as_of(const struct cluster *cl)
+{
+	mono_ms as_of = cluster_as_of(cl), confirmed = cl->confirmation.as_of;
+
+	if (confirmed.ms && confirmed.ms + RECENT_MS < as_of.ms)
+		as_of.ms = confirmed.ms + RECENT_MS;
+	return as_of;
 }
 
 /* ---- single facts, and texts for display ---- */

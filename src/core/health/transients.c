@@ -31,6 +31,7 @@ uint64_t controller_progress(const struct cluster *cl)
 	return sum;
 }
 
+/* Rule H6. */
 bool controller_may_be_busy(const struct cluster *cl)
 {
 	if (!cluster_controller_hangs(cl))
@@ -86,6 +87,10 @@ static bool may_show_ended_moves(const struct cluster *cl)
 	bool is_early =
 		mono_since(cl->metadata_fact.seen, cl->asked_fact.seen) <= cluster_cache_delay(cl);
 
+	/* Rule G1 has had no time to repeat this reading. */
+	if (is_unfinished &&
+		mono_since(cl->reassigning_asked, cl->metadata_fact.seen) > CACHE_LAG_MS)
+		return true;
 	return (is_unfinished || is_early) && count_unlisted_moves(cl) > 0;
 }
 
@@ -182,6 +187,7 @@ bool transients_need_reading(
 
 	for (size_t i = 0; knows_faults && !is_certain && i < cl->n_topics; i++)
 		is_certain = !add_topic(&found, last, cl, cl->topics[i], now);
+	/* Rule G6. */
 	bool has_new_move = last->partitions && found.n_unlisted_moves > last->n_unlisted_moves;
 
 	transients_fini(last);

@@ -443,8 +443,18 @@ void model_set_clock(struct model *md, mono_ms now)
 	md->cl.now = now;
 }
 
+static void take_confirmation(struct model *md, const struct event *ev)
+{
+	if (!ev->confirmation.is_due && md->cl.mode != MODE_KRAFT) /* a migration ends the need */
+		return;
+	if (ev->confirmation.is_source_changing != md->cl.confirmation.is_source_changing)
+		md->bits |= CHG_CONN | CHG_CLUSTER;
+	md->cl.confirmation = ev->confirmation;
+}
+
 static void begin_event(struct model *md, const struct event *ev)
 {
+	take_confirmation(md, ev);
 	md->seen = ev->seen_wall;
 	md->seen_mono = ev->seen;
 	md->source = ev->source;

@@ -49,6 +49,7 @@ static bool is_partial(struct model *md, const struct event *ev)
 	return md->may_be_starting && md->cl.is_cache_partial;
 }
 
+/* Rule V7. */
 void model_judge_cache(struct model *md, const struct event *ev)
 {
 	bool was_partial = md->cl.is_cache_partial;
@@ -56,4 +57,7 @@ void model_judge_cache(struct model *md, const struct event *ev)
 	md->cl.is_cache_partial = is_partial(md, ev);
 	if (md->cl.is_cache_partial != was_partial)
 		md->bits |= CHG_CONN | CHG_CLUSTER;
+	/* Rule V5. The last answer with all topics was ignored. */
+	if (was_partial && !md->cl.is_cache_partial && !ev->u.metadata->is_all)
+		md->cl.doubt_ended_at = ev->seen;
 }

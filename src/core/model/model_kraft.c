@@ -22,7 +22,7 @@ static bool quorum_is_current(const struct kraft_facts *kraft, mono_ms now)
 		mono_since(fact->seen, kraft->advanced) - fact->round_trip >= STANDSTILL_CHECK_MS;
 }
 
-/* One broker may lag, while the one that forwards the query of the quorum is paused. */
+/* Rule Q8. One broker may lag, while the one that forwards the query of the quorum is paused. */
 static bool suspects_controllers(const struct cluster *cl)
 {
 	bool is_confirmed = cl->kraft.is_shared || cluster_brokers_up(cl) < 2;
@@ -47,7 +47,7 @@ static enum standstill explain_standstill(const struct cluster *cl, mono_ms now)
 	return quorum->has_uncommitted ? STANDSTILL_QUORUM : STANDSTILL_NONE;
 }
 
-/* A batch command has only one answer of the quorum. */
+/* Rule Q6. A batch command has only one answer of the quorum. */
 static bool stays_behind(const struct kraft_facts *kraft)
 {
 	return kraft->advanced.ms && kraft->quorum_fact.know == KNOW_PRESENT &&
@@ -59,7 +59,7 @@ static enum standstill standstill_of(const struct cluster *cl, mono_ms now)
 {
 	const struct kraft_facts *kraft = &cl->kraft;
 	enum know know = kraft->quorum_fact.know;
-	/* A late answer shows no standstill. Only an answer with the same offset does. */
+	/* Rule Q7. A late answer shows no standstill. Only an answer with the same offset does. */
 	dur_ms stood = kraft->advanced.ms ? mono_since(kraft->asked, kraft->advanced) : 0;
 	bool is_late = kraft->advanced.ms && mono_since(now, kraft->advanced) >= STANDSTILL_MS;
 
@@ -118,6 +118,8 @@ void model_applied(struct model *md, struct event *ev)
 	}
 	bool has_left_standstill = ev->id != kraft->broker && kraft->advanced.ms &&
 		mono_since(kraft->asked, kraft->advanced) >= STANDSTILL_CHECK_MS;
+	bool is_past_quorum =
+		quorum_is_current(kraft, ev->seen) && ev->u.number > kraft->latest.offset;
 
 	if (has_left_standstill)
 		kraft->is_shared |= ev->u.number == kraft->applied;
@@ -131,15 +133,17 @@ void model_applied(struct model *md, struct event *ev)
 		kraft->has_advanced = kraft->advanced.ms != 0;
 		kraft->newest = kraft->applied;
 		kraft->is_shared = false;
-		/* This broker may stand still too, only since a later record. */
-		if (!has_left_standstill)
-			kraft->advanced = ev->seen;
+		/* Rule Q9. This broker may stand still too, only since a later record. */
+		if (!has_left_standstill || is_past_quorum)
+			kraft->advanced =
+				mono_latest(kraft->advanced, mono_earliest(ev->reached, ev->seen));
 	}
 	judge(md, ev->seen);
 	if (kraft->standstill == STANDSTILL_NONE)
 		confirm_metadata(&md->cl, ev);
 }
 
+/* Rule Q3. */
 bool model_is_older_view(struct model *md, const struct event *ev)
 {
 	struct kraft_facts *kraft = &md->cl.kraft;

@@ -28,6 +28,7 @@ enum { FULL_WAIT_MS = 500, LONGEST_WAIT_MS = 60000 };
 
 void kclient_emit(struct kclient *kc, struct event *ev)
 {
+	ev->confirmation = schedule_confirmation(kc->polls);
 	pthread_mutex_lock(&kc->out_lock);
 	evq_push(kc->q, ev);
 	pthread_mutex_unlock(&kc->out_lock);
@@ -144,6 +145,10 @@ void kclient_watch(struct kclient *kc, const struct kconn *conn, bool *is_ready)
 
 	if (!conn)
 		return;
+	if (kconn_hears_request_of(conn).ms && kconn_heard(conn).ms > kc->arriving.heard.ms) {
+		kc->arriving.requested = kconn_hears_request_of(conn);
+		kc->arriving.heard = kconn_heard(conn);
+	}
 	kclient_wake_at(kc, is_ready && *is_ready ? kc->now : kconn_deadline(conn));
 	for (size_t i = 0, n = kconn_poll(conn, fds); i < n; i++)
 		watch_fd(kc, fds[i], is_ready);
@@ -154,6 +159,7 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 	uint64_t count;
 
 	kc->n_fds = 0;
+	kc->arriving.heard.ms = 0;
 	kc->until = is_held ? (mono_ms){ kc->now.ms + FULL_WAIT_MS }
 			    : schedule_deadline(kc->polls, kc->now);
 	watch_fd(kc, (struct pollfd){ .fd = kc->wake, .events = POLLIN }, NULL);

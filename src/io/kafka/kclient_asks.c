@@ -236,6 +236,27 @@ static void on_no_event(struct kask *as, const struct err *err)
 		report_failure(kc, as->kind, klink_broker(ln), DOUBT_NONE, err->text);
 }
 
+void kasks_note_offset(struct klink *ln, int64_t offset)
+{
+	if (offset != ln->applied || !ln->applied_since.ms)
+		ln->applied_since = ln->kc->now;
+	ln->applied = offset;
+}
+
+/* Rule Q11. */
+static mono_ms first_report_of(const struct kclient *kc, int64_t offset)
+{
+	mono_ms first = kc->now;
+
+	for (size_t i = 0; i < kc->n_links; i++) {
+		const struct klink *ln = kc->links[i];
+
+		if (ln->state == LINK_UP && ln->applied >= offset)
+			first = mono_earliest(first, ln->applied_since);
+	}
+	return first;
+}
+
 static void take_applied(const struct klink *ln, struct event *ev)
 {
 	struct kclient *kc = ln->kc;
@@ -245,6 +266,7 @@ static void take_applied(const struct klink *ln, struct event *ev)
 		return;
 	}
 	ev->quiet_since = schedule_quiet_since(kc->polls);
+	ev->reached = first_report_of(kc, ev->u.number);
 	kclient_emit(kc, ev);
 }
 
@@ -390,29 +412,24 @@ mono_ms kasks_silent_at(const struct klink *ln)
 		from = mono_latest(ln->listened, ln->kc->first_report);
 		return (mono_ms){ from.ms + ln->kc->times.silent };
 	}
+	/* Rule L3. */
 	if (!as || expected(ln, as) < 0)
 		return (mono_ms){ 0 };
 	from = mono_latest(mono_latest(as->asked, kconn_heard(ln->conn)), ln->listened);
 	return (mono_ms){ from.ms + silence_limit(ln, as) };
 }
 
-/* The answer to an earlier request is arriving from another broker, and may fill kafops's link. */
+/* Rule L9. An earlier request's answer is arriving on another connection, and may fill the link. */
 static bool is_behind_answer(const struct klink *ln)
 {
-	for (size_t i = 0; ln->calls.n > 0 && i < ln->kc->n_links; i++) {
-		const struct klink *other = ln->kc->links[i];
+	const struct kclient *kc = ln->kc;
 
-		if (other->state != LINK_UP || other->calls.n == 0 ||
-			!kconn_is_hearing(other->conn))
-			continue;
-		if (other->calls.v[0].sent.ms <= ln->calls.v[0].sent.ms &&
-			kconn_heard(other->conn).ms >
-				mono_latest(ln->listened, kconn_heard(ln->conn)).ms)
-			return true;
-	}
-	return false;
+	if (ln->calls.n == 0 || kc->arriving.requested.ms > ln->calls.v[0].sent.ms)
+		return false;
+	return kc->arriving.heard.ms > mono_latest(ln->listened, kconn_heard(ln->conn)).ms;
 }
 
+/* Rule L1. */
 void kasks_note_silence(struct klink *ln)
 {
 	mono_ms at = kasks_silent_at(ln), now = ln->kc->now;
@@ -420,7 +437,7 @@ void kasks_note_silence(struct klink *ln)
 
 	if (!at.ms || now.ms < at.ms)
 		return;
-	/* kafops couldn't listen, so the broker gets the same time again. */
+	/* Rule L2. kafops couldn't listen, so the broker gets the same time again. */
 	if (has_overslept(mono_since(now, at)) || is_behind_answer(ln)) {
 		ln->listened = now;
 		return;
@@ -431,6 +448,7 @@ void kasks_note_silence(struct klink *ln)
 	if (!as) {
 		err_set(&ln->err, ERR_TIMEOUT, "not connected within %s",
 			UNITS_LIMIT(ln->kc->times.silent));
+		schedule_silent(ln->kc->polls, ln->id, true, now);
 		klink_tell(ln);
 		return;
 	}
@@ -478,6 +496,7 @@ void kasks_bypass(struct klink *ln)
 		remote_send(ln, call);
 }
 
+/* Rule L10. */
 void kasks_end_silence(struct klink *ln)
 {
 	if (!ln->is_silent)
@@ -501,7 +520,7 @@ static bool note_answer(struct kask *as, const struct call_result *result)
 	if (as->kind == POLL_APPLIED)
 		ln->applied_asked = as->asked;
 	if (as->kind == POLL_APPLIED && result->ev && result->ev->know == KNOW_PRESENT)
-		ln->applied = result->ev->u.number;
+		kasks_note_offset(ln, result->ev->u.number);
 	if (result->end != CALL_ANSWERED && result->end != CALL_UNUSABLE)
 		return false;
 	kc->was_answered = true;
@@ -556,7 +575,7 @@ static void take_link_result(
 {
 	struct kask *as = call->ctx;
 
-	/* The poll was repeated after a silence, and the answer to that request follows. */
+	/* Rule L11. The poll was repeated after a silence, and the newer answer follows. */
 	if (result->ev && call->sent.ms < as->asked.ms) {
 		event_free(&result->ev);
 		return;

@@ -152,7 +152,7 @@ static void on_up(struct klink *ln)
 	if (ln->kc->opt.is_alone && kconn_is_kraft(ln->conn)) {
 		ln->kc->is_kraft = true;
 		schedule_kraft(ln->kc->polls);
-		ln->applied = kconn_applied_offset(ln->conn);
+		kasks_note_offset(ln, kconn_applied_offset(ln->conn));
 		ln->applied_asked = ln->listened;
 		schedule_handshake(ln->kc->polls, ln->id, ln->applied, kconn_least_version(ln->conn), ln->kc->now);
 	}
@@ -325,7 +325,7 @@ static void turn(struct klink *ln)
 	if (!kconn_on_ready(ln->conn, ln->kc->now, &err)) {
 		if (kconn_map(ln->conn) == LINK_MAP_WRONG)
 			fail_as_wrong(ln, &err);
-		else if (is_held && err.code == ERR_TIMEOUT)
+		else if (is_held && err.code == ERR_TIMEOUT) /* rule H5 */
 			leave_controller_queue(ln);
 		else
 			on_failure(ln, &err);
@@ -400,7 +400,7 @@ static bool is_wanted(const struct klink *ln)
 	return needs_check(ln) || steps_need(kc, ln->id) || schedule_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && !kc->needs.is_idle);
 }
 
-/* Bootstrap servers have done their part once a broker is there. */
+/* Rule L5. Bootstrap servers have done their part once a broker is there. */
 static void let_go_of_bootstrap(struct kclient *kc)
 {
 	bool is_up = false;

@@ -74,6 +74,7 @@ struct klink {
 	struct remote_conn remote;
 	int64_t applied;          /* KRaft: its last offset, from the handshake, a ping or a poll */
 	mono_ms applied_asked;    /* when that was requested */
+	mono_ms applied_since;    /* when it first reported that offset */
 };
 
 struct kclient {
@@ -133,6 +134,7 @@ struct kclient {
 	bool **marks;             /* for each of them, what an event sets; may be NULL */
 	size_t n_fds, cap_fds, cap_marks;
 	mono_ms until;            /* the end of that wait; {0}: none */
+	struct { mono_ms requested, heard; } arriving; /* the unfinished answer whose bytes came last before that wait */
 };
 
 /* ---- kclient ---- */
@@ -192,6 +194,7 @@ void kasks_settle(struct kclient *kc);
 mono_ms kasks_silent_at(const struct klink *ln);
 /* Sends ApiVersions, unless a poll is open. On KRaft, the answer has the applied offset. */
 void kasks_ping(struct klink *ln);
+void kasks_note_offset(struct klink *ln, int64_t offset); /* of each such answer, and of a handshake */
 /* Calls it so once that time has come. */
 void kasks_note_silence(struct klink *ln);
 void kasks_end_silence(struct klink *ln); /* after any answer */

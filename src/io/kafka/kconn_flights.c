@@ -100,6 +100,7 @@ bool kconn_put(struct kconn *kc, dur_ms timeout_ms, kconn_on_answer *answer, voi
 	if (!fl)
 		return false;
 	fl->limit_ms = timeout_ms;
+	fl->requested = kc->now;
 	fl->until = (mono_ms){ kc->now.ms + timeout_ms };
 	fl->answer = answer;
 	fl->ctx = ctx;

@@ -23,6 +23,8 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	if (!slot || !slot->is_open || (slot->at != id && !is_guarded(sched, slot)))
 		return;
 	kraft_note_view(sched, slot, now);
+	if (kind == POLL_PEER_METADATA)
+		slot->owner->compared = slot->timer.sent;
 	slot->is_refused = is_refused;
 	slot_plan(sched, slot, bytes, now);
 	slot->n_not_controller = 0;
@@ -85,7 +87,9 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 	struct slot *slot = &sched->cluster[kind], *metadata = sched->metadata;
 	bool is_first = !slot->is_first_over;
 	int times = slot->n_not_controller;
-	dur_ms lag = is_first ? 0 : CACHE_SPREAD_MS;
+	/* Rule H7. A command that reads once has rule G1 instead. */
+	bool may_wait = !is_first || (sched->times.is_alone && !sched->once);
+	dur_ms lag = may_wait ? CACHE_SPREAD_MS : 0;
 
 	/* Metadata from before the first refusal, or just after it, names the old controller. */
 	if (times == 0)
@@ -174,6 +178,7 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 
 	if (!br)
 		return 0;
+	/* Rule S15. */
 	if (link == LINK_FAILED && !br->has_failed && id == sched->controller)
 		source_lose_controller(sched, now);
 	if (link != LINK_UP)
@@ -312,8 +317,11 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 	sched->metadata_from = needs->metadata_from;
 	if (sched->question.ms <= sched->source.asked.ms)
 		sched->source.questioned = needs->question;
-	if (needs->question.ms > sched->question.ms && sched->source.whole != WHOLE_BOTH)
-		source_compare_whole(sched);
+	bool is_new_question =
+		needs->question.ms > mono_latest(sched->question, sched->source.whole_asked).ms;
+
+	if (is_new_question && sched->source.whole != WHOLE_BOTH)
+		sample_compare_whole(sched);
 	sched->question = mono_latest(sched->question, needs->question);
 	sched->sizes_from = needs->sizes_from;
 	sched->settings_from = needs->settings_from;

@@ -30,11 +30,18 @@ struct slot {
 	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
 };
 
+/* The topics whose names have the same hash. A new or deleted topic changes only one bucket. */
+struct topic_bucket {
+	uint64_t shape; /* a digest of the topics' names, ids and sizes */
+	int64_t epochs; /* the sum of the leader epochs */
+};
+
+enum { TOPIC_BUCKETS = 61 };
+
 /* What one answer shows of the brokers, the controller and the sampled topics. */
 struct cache_view {
 	uint64_t digest;
-	uint64_t shape;   /* a digest of only the topics' names, ids and sizes */
-	int64_t epochs;   /* the sum of the leader epochs */
+	struct topic_bucket buckets[TOPIC_BUCKETS];
 	size_t n_lagging; /* replicas that are out of sync */
 	/* Outside the sample, it shows a replica out of sync that the source doesn't show so. */
 	bool has_hidden_fault;
@@ -57,7 +64,8 @@ struct polled_broker {
 	mono_ms compared;       /* when its last answer as a peer was requested */
 	bool is_asked_whole;    /* that request, or the open one, was for more than the sample */
 	mono_ms differs_since;  /* from the source; {0}: it doesn't */
-	struct cache_view view; /* of its last answer that counts */
+	struct cache_view view; /* of its last answer as a peer */
+	bool lacks_controller;  /* that answer doesn't list the source's controller */
 	mono_ms outvoted;       /* its cache was old then, and may still be; {0}: no */
 	struct slot slots[POLL_KINDS];
 };
@@ -78,13 +86,14 @@ struct source_check {
 	bool compares_all; /* the sample is whole, so the peers list all their topics */
 	struct short_isrs short_isrs;
 	enum whole_peers whole;
-	bool begins_whole; /* the first round is for a verdict that permits a stop */
-	int n_sampled;     /* the source's answers since the last whole comparison */
-	mono_ms disputed;  /* when another broker last began to report something else */
-	size_t n_moves;    /* partitions that look like a reassignment */
+	bool begins_whole;   /* the first round is for a verdict that permits a stop */
+	mono_ms whole_asked; /* the last request for all topics to a peer */
+	int n_sampled;       /* the source's answers since the last whole comparison */
+	mono_ms disputed;    /* when another broker last began to report something else */
+	mono_ms confirmed;   /* as in struct confirmation */
+	size_t n_moves;      /* partitions that look like a reassignment */
 	bool judges;
-	bool awaits_new_controller; /* its own cache hasn't caught up yet */
-	bool is_settled;            /* the first round waits no longer */
+	bool is_settled; /* the first round waits no longer */
 	int n_switches;
 	mono_ms wait_from;
 };
@@ -151,6 +160,8 @@ void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms 
 /* schedule_target.c */
 struct polled_broker *target_find(const struct schedule *sched, int32_t id);
 struct polled_broker *target_best(const struct schedule *sched, mono_ms now);
+/* The broker is the controller, and gets the next Metadata unless it fails. */
+bool target_is_trusted_controller(const struct schedule *sched, const struct polled_broker *br);
 /* Another broker is to be the source of Metadata, and is ready. */
 bool target_can_switch(const struct schedule *sched, mono_ms now);
 /* Sets *id as schedule_next does. False: no broker can take the poll now. */
@@ -162,11 +173,23 @@ mono_ms target_deadline(const struct schedule *sched, mono_ms now);
 /* The connected broker after `id` gets the polls for any broker. */
 void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now);
 
+/* schedule_sample.c */
+/* Chooses the sample from the source's answer. */
+void sample_choose(struct source_check *source, const struct metadata *md);
+/* The next comparison is of all partitions. */
+void sample_compare_whole(struct schedule *sched);
+/* The peer's answer with all topics is still to come. */
+bool sample_owes_whole(const struct source_check *source, const struct polled_broker *br);
+/* Takes that answer. */
+void sample_take_whole(struct schedule *sched, struct polled_broker *br,
+	const struct cache_view *view, mono_ms now);
+struct cache_view view_of(const struct metadata *md, const struct source_check *source);
+/* Only the controller's writes raise an epoch, so many views have no known order. */
+bool view_is_newer(const struct cache_view *a, const struct cache_view *b);
+
 /* schedule_source.c */
 /* Follows the connections and the time. */
 void source_update(struct schedule *sched, mono_ms now);
-/* The next comparison is of all partitions. */
-void source_compare_whole(struct schedule *sched);
 bool source_has_peer(const struct schedule *sched, int32_t id);
 /* The broker gets POLL_PEER_METADATA. */
 bool source_queries(const struct schedule *sched, const struct polled_broker *br);

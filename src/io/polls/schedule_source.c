@@ -4,212 +4,16 @@
  * field shows that a cache is old, and a controller that has lost ZooKeeper still names itself. The
  * other brokers report their list of brokers, the controller and a sample of the topics.
  */
-#include <stdlib.h>
-#include <string.h>
-
-#include "base/hash.h"
 #include "base/minmax.h"
 #include "schedule_parts.h"
 
 enum {
-	SAMPLE_PARTITIONS = 500,
-	SAMPLE_NAME_BYTES = 10 * 1000,
 	WHOLE_EVERY = 10,       /* answers of the source, in a process that watches */
 	FIRST_SWITCHES = 3,     /* of the source, in the first round */
 	CONFIRM_WAIT_MS = 2000, /* the first round waits so long for the other brokers, */
 	UNLISTED_WAIT_MS = 300, /* or so long for a broker that is probably down, */
 	CONNECT_TRIPS = 6       /* and so many round trips more */
 };
-
-/* ---- views of a cache ---- */
-
-/* Kafka's order of brokers and of ISR members means nothing, so digests are sums. */
-static uint64_t digest_of_topic(const struct md_topic *mt)
-{
-	uint64_t digest = 0;
-
-	for (uint32_t i = 0; i < mt->n_partitions; i++) {
-		const struct md_partition *mp = &mt->partitions[i];
-		uint64_t head = hash_int(hash_int(HASH_START, mp->partition), mp->leader);
-
-		for (uint32_t k = 0; k < mp->n_isr; k++)
-			digest += hash_int(hash_int(head, mp->isr[k]), mp->n_replicas);
-	}
-	return digest;
-}
-
-static bool is_sampled(const struct source_check *source, const char *topic)
-{
-	const struct poll_subjects *sample = &source->sample;
-	struct poll_subject key = { .topic = topic };
-
-	if (source->compares_all)
-		return true;
-	return sample->n > 0 && bsearch(&key, sample->v, sample->n, sizeof(key), poll_subject_cmp);
-}
-
-/* Long names can make a sample as large as all Metadata. */
-static uint32_t sample_step(const struct metadata *md)
-{
-	size_t name_bytes = 0;
-
-	for (uint32_t i = 0; i < md->n_topics; i++)
-		name_bytes += strlen(md->topics[i].name);
-	return 1 + MAX(name_bytes / SAMPLE_NAME_BYTES, md->n_partitions / SAMPLE_PARTITIONS);
-}
-
-static size_t lagging_in_topic(const struct md_topic *mt)
-{
-	size_t n = 0;
-
-	for (uint32_t i = 0; i < mt->n_partitions; i++) {
-		const struct md_partition *mp = &mt->partitions[i];
-
-		if (mp->n_isr < mp->n_replicas)
-			n += mp->n_replicas - mp->n_isr;
-	}
-	return n;
-}
-
-static struct cache_view view_of(const struct metadata *md, const struct source_check *source)
-{
-	uint64_t head = hash_int(HASH_START, md->controller);
-	struct cache_view view = { .shape = HASH_START, .controller = md->controller };
-	struct lag_digest hidden = { 0 };
-
-	view.n_brokers = md->n_brokers;
-	for (uint32_t i = 0; i < md->n_brokers; i++)
-		view.digest += hash_int(head, md->brokers[i].id);
-	for (uint32_t i = 0; i < md->n_topics; i++) {
-		const struct md_topic *mt = &md->topics[i];
-
-		if (mt->n_partitions == 0)
-			continue;
-		if (!is_sampled(source, mt->name)) {
-			if (source->judges)
-				short_isrs_add_unknown(&source->short_isrs, mt, &hidden);
-			continue;
-		}
-		view.digest = view.digest * 31 + digest_of_topic(mt);
-		view.shape = hash_int(hash_text(view.shape, mt->name), mt->n_partitions);
-		view.shape = hash_bytes(view.shape, mt->id, sizeof(mt->id));
-		view.n_lagging += lagging_in_topic(mt);
-		for (uint32_t k = 0; k < mt->n_partitions; k++)
-			view.epochs += mt->partitions[k].leader_epoch;
-	}
-	view.has_hidden_fault = hidden.n > 0;
-	view.n_lagging += hidden.n;
-	view.digest += hidden.digest;
-	return view;
-}
-
-/* Only the controller's writes raise an epoch, so many views have no known order. */
-static bool is_newer(const struct cache_view *a, const struct cache_view *b)
-{
-	return a->shape == b->shape && b->epochs >= 0 && a->epochs > b->epochs;
-}
-
-/* A request to Kafka 2.7 or older omits internal topics (wire/metadata.h). It has no topic ids. */
-static bool can_be_named(const struct md_topic *mt)
-{
-	static const uint8_t no_id[MD_UUID_BYTES];
-
-	return !topic_is_internal(mt->name) || memcmp(mt->id, no_id, sizeof(no_id)) != 0;
-}
-
-/* A topic with a short ISR, or NULL. Prefers one that can be named. */
-static const struct md_topic *find_faulty(const struct metadata *md)
-{
-	const struct md_topic *faulty = NULL;
-
-	for (uint32_t i = 0; i < md->n_topics; i++) {
-		if (lagging_in_topic(&md->topics[i]) == 0)
-			continue;
-		faulty = &md->topics[i];
-		if (can_be_named(faulty))
-			break;
-	}
-	return faulty;
-}
-
-/* A topic with a short ISR is always among them, so that no other source can hide the fault. */
-static void choose_sample(struct source_check *source, const struct metadata *md)
-{
-	const char *names[POLL_SUBJECTS_MAX] = {};
-	const struct md_topic *faulty = find_faulty(md);
-	uint32_t step = sample_step(md), room = SAMPLE_PARTITIONS;
-	size_t n_chosen = 0, n_named = 0;
-
-	for (uint32_t i = 0; i < md->n_topics; i++) {
-		const struct md_topic *mt = &md->topics[i];
-		bool fits = n_chosen + 1 < POLL_SUBJECTS_MAX && mt->n_partitions <= room;
-
-		if (mt != faulty && (i % step != 0 || !fits))
-			continue;
-		if (fits)
-			room -= mt->n_partitions;
-		n_chosen++;
-		if (can_be_named(mt))
-			names[n_named++] = mt->name;
-	}
-	poll_subjects_fill_topics(&source->sample, names, n_named);
-	source->compares_all = n_chosen == md->n_topics || (faulty && !can_be_named(faulty));
-}
-
-/* Rule S19. A sample can choose a source, but it can't show that no other ISR has shrunk. */
-static bool must_list_all(const struct source_check *source, int32_t id)
-{
-	if (source->compares_all || !source->judges)
-		return false;
-	return source->whole == WHOLE_BOTH ||
-		(source->whole == WHOLE_FIRST && id == source->peers[0]);
-}
-
-const struct poll_subjects *schedule_sample(struct schedule *sched, int32_t id)
-{
-	struct polled_broker *br = target_find(sched, id);
-	bool is_whole = must_list_all(&sched->source, id);
-
-	if (br)
-		br->is_asked_whole = is_whole;
-	return is_whole || sched->source.compares_all ? NULL : &sched->source.sample;
-}
-
-void source_compare_whole(struct schedule *sched)
-{
-	sched->source.whole = WHOLE_FIRST;
-	for (size_t i = 0; i < sched->n_brokers; i++)
-		sched->brokers[i]->is_asked_whole = false;
-}
-
-void schedule_begin_whole(struct schedule *sched)
-{
-	sched->source.begins_whole = true;
-}
-
-/* The peer's answer with all topics is still to come. */
-static bool owes_whole(const struct source_check *source, const struct polled_broker *br)
-{
-	return must_list_all(source, br->id) &&
-		(!br->is_asked_whole || br->slots[POLL_PEER_METADATA].is_open);
-}
-
-/* One peer can't outvote the source, so a hidden fault needs the second peer's answer too. */
-static void take_whole(struct schedule *sched, struct polled_broker *br,
-	const struct cache_view *view, mono_ms now)
-{
-	struct source_check *source = &sched->source;
-
-	source->n_sampled = 0;
-	if (view->has_hidden_fault && source->whole == WHOLE_FIRST && !source->is_settled)
-		source->wait_from = now;
-	if (view->has_hidden_fault && source->whole != WHOLE_NONE) {
-		source->whole = WHOLE_BOTH;
-		return;
-	}
-	source->whole = WHOLE_NONE;
-	slot_plan(sched, &br->slots[POLL_PEER_METADATA], 0, now); /* a sample follows as usual */
-}
 
 /* ---- the other brokers ---- */
 
@@ -234,9 +38,9 @@ static void choose_peers(struct schedule *sched)
 	/* The controller's peers can answer while it becomes the source. */
 	bool is_switching = source->next != BROKER_NONE && source->next == source->controller;
 	const struct polled_broker *named = target_find(sched, source->controller);
-	/* Rules S2 and S8. If the controller will answer a question, it can't be its own peer. */
+	/* Rule S2. If the controller will answer a question, it can't be its own peer. */
 	bool takes_over = has_open_question(sched) && source->next == BROKER_NONE &&
-		can_answer(named) && !named->outvoted.ms && !source->awaits_new_controller;
+		can_answer(named) && target_is_trusted_controller(sched, named);
 	int32_t next = is_switching || takes_over ? source->controller : source->id;
 
 	for (size_t i = 0; i < sched->n_brokers; i++) {
@@ -298,6 +102,7 @@ bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 		return false;
 	if (listed_at > 0 && br->handshake.offset > listed_at) /* the source is the one that lags */
 		return false;
+	/* Rule S11. */
 	if (!br->confirm_from.ms)
 		br->confirm_from.ms = sched->source.disputed.ms = now.ms + CACHE_LAG_MS;
 	return br->stays_unlisted;
@@ -346,6 +151,7 @@ static void confirm_unlisted(struct schedule *sched, struct polled_broker *br)
 		if (!peer)
 			continue;
 		have_answered &= await_answer(&peer->slots[POLL_PEER_METADATA], br->confirm_from);
+		/* Rule S12. */
 		agree &= peer->view.n_brokers <= sched->source.view.n_brokers;
 	}
 	br->stays_unlisted = have_answered && agree;
@@ -357,21 +163,46 @@ static void confirm_unlisted(struct schedule *sched, struct polled_broker *br)
 
 /* ---- moves that end during the first round ---- */
 
-/* Such a partition has more replicas than another of its topic, and a live one is out of sync. */
-static size_t count_likely_moves(const struct md_topic *mt)
+static bool has_offline_replica(const struct metadata *md)
 {
-	const struct md_partition *mp = mt->partitions;
+	for (uint32_t i = 0; i < md->n_partitions; i++)
+		if (md->partitions[i].n_offline > 0)
+			return true;
+	return false;
+}
+
+static uint32_t fewest_replicas(const struct md_topic *mt)
+{
 	uint32_t fewest = UINT32_MAX;
-	size_t n = 0;
 
 	for (uint32_t i = 0; i < mt->n_partitions; i++)
-		fewest = MIN(fewest, mp[i].n_replicas);
-	for (uint32_t i = 0; i < mt->n_partitions; i++)
-		n += mp[i].n_replicas > fewest && mp[i].n_isr + mp[i].n_offline < mp[i].n_replicas;
+		fewest = MIN(fewest, mt->partitions[i].n_replicas);
+	return fewest;
+}
+
+/*
+ * Such a partition has a live replica out of sync, and usually more replicas than another of its
+ * topic. Rule G1 finds the other moves, but not after a broker has failed.
+ */
+static size_t count_likely_moves(const struct metadata *md)
+{
+	bool has_failure = has_offline_replica(md);
+	size_t n = 0;
+
+	for (uint32_t t = 0; t < md->n_topics; t++) {
+		const struct md_topic *mt = &md->topics[t];
+		uint32_t usual = has_failure ? 0 : fewest_replicas(mt);
+
+		for (uint32_t i = 0; i < mt->n_partitions; i++) {
+			const struct md_partition *mp = &mt->partitions[i];
+
+			n += mp->n_replicas > usual && mp->n_isr + mp->n_offline < mp->n_replicas;
+		}
+	}
 	return n;
 }
 
-/* Moves may have ended while the list waited for the controller's queue, or for a connection. */
+/* Rules S13 and S14. Moves may have ended while the list waited in a queue, or for a connection. */
 void schedule_listed_moves(struct schedule *sched, size_t n_moves, mono_ms now)
 {
 	const struct slot *list = &sched->cluster[POLL_REASSIGNING];
@@ -415,18 +246,17 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 {
 	const struct source_check *source = &sched->source;
 	const struct polled_broker *second = find_differing_peer(sched, other, own);
-	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
-	bool has_resigned = probe->n_not_controller > 0 && probe->not_controller == own->controller;
 	bool is_repeated = own->digest == source->view.digest;
 
-	if (is_newer(own, &br->view))
+	if (view_is_newer(own, &br->view))
 		return false;
-	if (is_newer(&br->view, own))
+	/* Rule S3. */
+	if (view_is_newer(&br->view, own))
 		return is_repeated || is_worse(br, own);
-	if (has_resigned && br->view.controller >= 0 && br->view.controller != own->controller)
-		return true;
+	/* Rule S4. */
 	bool all_are_worse = is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own));
 	bool all_agree = second && second->view.digest == br->view.digest;
+	bool is_only_peer_and_controller = other == BROKER_NONE && br->id == own->controller;
 
 	if (all_are_worse)
 		return is_repeated || has_open_question(sched);
@@ -434,10 +264,17 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 	bool is_spreading =
 		source->is_settled && mono_since(asked, source->since) < CACHE_SPREAD_MS;
 
-	if (!all_agree || !is_repeated || is_spreading || second->differs_since.ms > asked.ms)
+	if (!is_repeated || is_spreading)
+		return false;
+	bool hides_fault =
+		br->view.n_lagging < own->n_lagging || br->view.n_brokers > own->n_brokers;
+
+	if (is_only_peer_and_controller)
+		return !hides_fault;
+	if (!all_agree || second->differs_since.ms > asked.ms) /* rule S17 */
 		return false;
 	/* The controller's cache is usually the first to show a fault. */
-	return source->id != source->controller || br->view.n_lagging >= own->n_lagging;
+	return source->id != source->controller || !hides_fault;
 }
 
 /* `own` is the source's answer to a request at `asked`. True: another source follows. */
@@ -464,12 +301,12 @@ static bool switch_if_outvoted(
 /* A broker that has reported higher epochs than `view`, or BROKER_NONE. */
 static int32_t find_newer(const struct schedule *sched, const struct cache_view *view)
 {
-	if (is_newer(&sched->source.view, view))
+	if (view_is_newer(&sched->source.view, view))
 		return sched->source.id;
 	for (size_t i = 0; i < sched->n_brokers; i++) {
 		const struct polled_broker *br = sched->brokers[i];
 
-		if (br->differs_since.ms && can_answer(br) && is_newer(&br->view, view))
+		if (br->differs_since.ms && can_answer(br) && view_is_newer(&br->view, view))
 			return br->id;
 	}
 	return BROKER_NONE;
@@ -493,6 +330,7 @@ static bool replace_answer(
 	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id));
 	int32_t newer = find_newer(sched, &view);
 
+	/* Rule S6. */
 	if (is_last_resort || newer == BROKER_NONE)
 		return false;
 	br->outvoted = source->disputed = now;
@@ -515,26 +353,83 @@ bool schedule_drop_if_old(
 	return true;
 }
 
-static void take_difference(struct schedule *sched, const struct polled_broker *br,
-	const struct metadata *md, mono_ms now)
+/* Rule S5. The source's cache is old, or can't be read again, and this peer knows a successor. */
+static bool knows_successor(const struct schedule *sched, const struct polled_broker *br)
 {
 	const struct source_check *source = &sched->source;
-	bool has_successor = md->controller >= 0 && !metadata_lists_broker(md, source->controller);
-	const struct polled_broker *successor = target_find(sched, md->controller);
+	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
 
-	if (has_successor && can_answer(successor) && !successor->outvoted.ms) {
-		switch_to(sched, md->controller);
-		return;
+	if (br->view.controller < 0 || br->view.controller == source->controller)
+		return false;
+	if (view_is_newer(&source->view, &br->view))
+		return false;
+	if (br->outvoted.ms && !view_is_newer(&br->view, &source->view))
+		return false;
+	if (probe->n_not_controller > 0 && probe->not_controller == source->controller)
+		return true;
+	if (source->id != BROKER_NONE && !can_answer(target_find(sched, source->id)))
+		return true;
+	return br->lacks_controller;
+}
+
+/* BROKER_NONE: no peer knows a successor of the source's controller. */
+static int32_t find_successors_source(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+
+	for (int i = 0; i < 2; i++) {
+		const struct polled_broker *br =
+			find_differing_peer(sched, source->peers[i], &source->view);
+
+		if (can_answer(br) && br->id != source->id && knows_successor(sched, br))
+			return br->id;
 	}
+	return BROKER_NONE;
+}
+
+static void follow_successor(struct schedule *sched, mono_ms now)
+{
+	struct polled_broker *loser = target_find(sched, sched->source.id);
+	int32_t next = find_successors_source(sched);
+
+	if (sched->source.next != BROKER_NONE || next == BROKER_NONE)
+		return;
+	if (loser)
+		loser->outvoted = now;
+	switch_to(sched, next);
+}
+
+/* Rule S14. Both peers show fewer replicas out of sync, so a move may have ended since. */
+static bool is_fault_unconfirmed(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+
+	for (int i = 0; i < 2; i++) {
+		const struct polled_broker *br =
+			find_differing_peer(sched, source->peers[i], &source->view);
+
+		if (!br || br->view.n_lagging >= source->view.n_lagging)
+			return false;
+	}
+	return true;
+}
+
+static void take_difference(struct schedule *sched, const struct polled_broker *br, mono_ms now)
+{
+	const struct source_check *source = &sched->source;
+	bool is_trusted = br->id == source->controller && !br->outvoted.ms &&
+		!view_is_newer(&source->view, &br->view);
+
+	follow_successor(sched, now);
 	if (source->next != BROKER_NONE)
 		return;
 	/* After the first round, a difference counts only if the source repeats its answer. */
 	if (source->is_settled)
 		switch_if_outvoted(sched, &source->view, source->asked, now);
-	else if (has_successor || (br->id == source->controller && !br->outvoted.ms))
+	else if (is_trusted)
 		switch_to(sched, br->id);
-	else
-		switch_if_outvoted(sched, &source->view, now, now);
+	else if (!switch_if_outvoted(sched, &source->view, now, now) && is_fault_unconfirmed(sched))
+		repeat_in_first_round(sched->metadata);
 }
 
 void schedule_peer_metadata(
@@ -545,17 +440,17 @@ void schedule_peer_metadata(
 
 	if (!br || md->n_brokers == 0)
 		return;
-	br->compared = br->slots[POLL_PEER_METADATA].timer.sent;
 	struct cache_view view = view_of(md, source);
-	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS;
+	bool is_known = br->differs_since.ms && view.digest == br->view.digest;
+	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS &&
+		!view_is_newer(&view, &source->view);
 
+	br->view = view;
+	br->lacks_controller = !metadata_lists_broker(md, source->controller);
 	if (br->is_asked_whole)
-		take_whole(sched, br, &view, now);
+		sample_take_whole(sched, br, &view, now);
 	if (view.digest == source->view.digest) {
-		if (id == source->controller)
-			source->awaits_new_controller = false;
 		br->differs_since.ms = 0;
-		br->view = view;
 		if (mono_since(now, br->outvoted) >= LONG_CACHE_LAG_MS)
 			br->outvoted.ms = 0;
 		return;
@@ -567,11 +462,10 @@ void schedule_peer_metadata(
 	}
 	if (source->is_settled && may_be_spreading && !has_open_question(sched))
 		return;
-	if (br->differs_since.ms && view.digest == br->view.digest)
+	if (is_known)
 		return;
 	br->differs_since = source->disputed = now;
-	br->view = view;
-	take_difference(sched, br, md, now);
+	take_difference(sched, br, now);
 }
 
 mono_ms source_awaits_peers_until(const struct schedule *sched)
@@ -584,13 +478,15 @@ mono_ms source_awaits_peers_until(const struct schedule *sched)
 	for (int i = 0; i < 2; i++) {
 		const struct polled_broker *br = target_find(sched, source->peers[i]);
 
-		if (!br || (br->compared.ms >= sched->question.ms && !owes_whole(source, br)))
+		if (!br ||
+			(br->compared.ms >= sched->question.ms && !sample_owes_whole(source, br)))
 			continue;
+		/* Rule S18. */
 		if (br->differs_since.ms && br->compared.ms >= source->questioned.ms)
 			continue; /* a series of questions would hold the news back for ever */
 		dur_ms wait = CONFIRM_WAIT_MS + 2 * br->slots[POLL_PEER_METADATA].took;
 
-		if (owes_whole(source, br))
+		if (sample_owes_whole(source, br))
 			wait += 2 * sched->metadata->took;
 		until = mono_latest(until, (mono_ms){ sched->question.ms + wait });
 	}
@@ -606,7 +502,7 @@ static void take_new_view(struct schedule *sched, bool is_other_source, mono_ms 
 	if (source->whole == WHOLE_BOTH)
 		source->whole = WHOLE_NONE;
 	if (confirms_again && source->begins_whole)
-		source_compare_whole(sched);
+		sample_compare_whole(sched);
 	if (confirms_again)
 		source->wait_from.ms = now.ms + CONNECT_TRIPS * sched->metadata->took;
 	for (size_t i = 0; i < sched->n_brokers; i++) {
@@ -623,7 +519,7 @@ void schedule_source_metadata(
 	bool is_first = !source->since.ms, is_other_source = is_first || id != source->id;
 
 	if (judges && !sched->kraft.is_on && (is_first || source->is_settled))
-		choose_sample(source, md);
+		sample_choose(source, md);
 	uint64_t lagging_before = source->short_isrs.all.digest;
 
 	if (judges && !sched->kraft.is_on && !source->compares_all)
@@ -634,7 +530,7 @@ void schedule_source_metadata(
 		source->short_isrs.all.digest == lagging_before;
 
 	if (++source->n_sampled >= WHOLE_EVERY && source->whole == WHOLE_NONE)
-		source_compare_whole(sched);
+		sample_compare_whole(sched);
 	if (is_first || id == source->next)
 		source->next = BROKER_NONE;
 	source->id = id;
@@ -642,19 +538,56 @@ void schedule_source_metadata(
 	source->view = view;
 	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
-	source->n_moves = 0;
-	for (uint32_t i = 0; judges && i < md->n_topics; i++)
-		source->n_moves += count_likely_moves(&md->topics[i]);
+	source->n_moves = judges ? count_likely_moves(md) : 0;
 	if (sched->kraft.is_on)
 		return;
 	if (!source->is_settled && md->controller != source->controller)
 		repeat_in_first_round(&sched->cluster[POLL_REASSIGNING]);
-	if (source->is_settled && md->controller != source->controller)
-		source->awaits_new_controller = id != md->controller;
 	source->controller = md->controller;
 	/* A verdict needs the controller's answer also for the topics outside the sample. */
 	if (is_first && judges && !source->compares_all && id != md->controller)
 		switch_to(sched, md->controller);
+}
+
+/* ---- what the peers have confirmed ---- */
+
+/* Rules V11 and V12. One peer with an old cache must not hold a verdict back. */
+static void confirm_source(struct schedule *sched)
+{
+	struct source_check *source = &sched->source;
+	mono_ms as_of = { 0 };
+	int n_peers = 0, n_worse = 0;
+
+	for (int i = 0; i < 2; i++) {
+		const struct polled_broker *br = target_find(sched, source->peers[i]);
+
+		if (!can_answer(br) || br->slots[POLL_PEER_METADATA].is_refused)
+			continue;
+		if (!br->compared.ms || sample_owes_whole(source, br) ||
+			view_is_newer(&br->view, &source->view))
+			return;
+		as_of = mono_earliest(as_of, br->compared);
+		n_peers++;
+		n_worse += is_worse(br, &source->view) && !view_is_newer(&source->view, &br->view);
+	}
+	if (n_peers == 0)
+		as_of = source->asked;
+	if (n_peers == 0 || n_worse < n_peers)
+		source->confirmed = mono_latest(source->confirmed, as_of);
+}
+
+struct confirmation schedule_confirmation(struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+
+	if (!source->since.ms || sched->kraft.is_on)
+		return (struct confirmation){ 0 };
+	choose_peers(sched);
+	confirm_source(sched);
+	return (struct confirmation){ .is_due = true,
+		.is_source_changing =
+			source->next != BROKER_NONE || find_successors_source(sched) != BROKER_NONE,
+		.as_of = source->confirmed };
 }
 
 /* ---- the first round ---- */
@@ -692,6 +625,7 @@ static bool is_compared_in_full(const struct polled_broker *br)
 	return br->slots[POLL_PEER_METADATA].is_first_over && !awaits_confirmation;
 }
 
+/* Rule S1. */
 mono_ms source_deadline(const struct schedule *sched)
 {
 	const struct source_check *source = &sched->source;
@@ -707,7 +641,7 @@ mono_ms source_deadline(const struct schedule *sched)
 		bool may_be_down = is_bootstrap(br) && !br->confirm_from.ms;
 
 		wait = dur_longer(wait, may_be_down ? UNLISTED_WAIT_MS : CONFIRM_WAIT_MS);
-		if (!is_bootstrap(br) && owes_whole(source, br))
+		if (!is_bootstrap(br) && sample_owes_whole(source, br))
 			wait = dur_longer(wait, CONFIRM_WAIT_MS + 2 * sched->metadata->took);
 	}
 	return (mono_ms){ wait > 0 ? source->wait_from.ms + wait : 0 };
@@ -719,11 +653,15 @@ void source_update(struct schedule *sched, mono_ms now)
 
 	if (!source->since.ms)
 		return;
+	if (!sched->kraft.is_on)
+		follow_successor(sched, now);
 	choose_peers(sched);
+	confirm_source(sched);
 	for (int i = 0; i < 2; i++) {
 		struct polled_broker *peer = target_find(sched, source->peers[i]);
 
-		if (peer && owes_whole(source, peer) && !peer->slots[POLL_PEER_METADATA].is_open)
+		if (peer && sample_owes_whole(source, peer) &&
+			!peer->slots[POLL_PEER_METADATA].is_open)
 			repeat_in_first_round(&peer->slots[POLL_PEER_METADATA]);
 	}
 	for (size_t i = 0; i < sched->n_brokers; i++)

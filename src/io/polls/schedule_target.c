@@ -39,22 +39,58 @@ static int32_t latest_controller(const struct schedule *sched)
 	return sched->named_controller != BROKER_NONE ? sched->named_controller : sched->controller;
 }
 
+static bool has_agreed(const struct source_check *source, const struct polled_broker *br)
+{
+	return br->id == source->id || (br->compared.ms && br->view.digest == source->view.digest);
+}
+
+/* Rule S8. In the first round, the controller's turn is decided when it answers as a peer. */
+bool target_is_trusted_controller(const struct schedule *sched, const struct polled_broker *br)
+{
+	const struct source_check *source = &sched->source;
+
+	if (br->outvoted.ms)
+		return false;
+	if (!source->is_settled)
+		return br->id == latest_controller(sched);
+	return br->id == source->controller && has_agreed(source, br);
+}
+
+/* Brokers' caches differ, so the model would jump back and forth between them. */
+static bool was_last(const struct schedule *sched, const struct polled_broker *br)
+{
+	int32_t at = sched->metadata->at;
+
+	return sched->times.is_alone && br->id == (at < BROKER_NONE ? sched->source.id : at);
+}
+
+enum preference {
+	PREFER_BOOTSTRAP,
+	PREFER_OUTVOTED,
+	PREFER_ANY,
+	PREFER_AGREED,
+	PREFER_LAST,
+	PREFER_CONTROLLER,
+	PREFER_NEXT
+};
+
+/* Rules S7 and S8. */
 static int preference(const struct schedule *sched, const struct polled_broker *br)
 {
-	/* Brokers' caches differ, so the model would jump back and forth between them. */
-	bool was_last = sched->times.is_alone && br->id == sched->metadata->at;
-
-	if (sched->kraft.is_on)
-		return is_bootstrap(br) ? 0 : br->id == sched->kraft.preferred ? 3 : 1;
-	if (br->id == sched->source.next)
-		return 5;
 	if (is_bootstrap(br))
-		return 0;
+		return PREFER_BOOTSTRAP;
+	if (sched->kraft.is_on)
+		return br->id == sched->kraft.preferred ? PREFER_LAST : PREFER_ANY;
+	if (br->id == sched->source.next)
+		return PREFER_NEXT;
 	if (br->outvoted.ms)
-		return 1;
-	if (br->id == latest_controller(sched) && !sched->source.awaits_new_controller)
-		return 4;
-	return was_last ? 3 : 2;
+		return PREFER_OUTVOTED;
+	if (target_is_trusted_controller(sched, br))
+		return PREFER_CONTROLLER;
+	if (was_last(sched, br))
+		return PREFER_LAST;
+	return sched->source.since.ms && has_agreed(&sched->source, br) ? PREFER_AGREED
+									: PREFER_ANY;
 }
 
 bool target_can_switch(const struct schedule *sched, mono_ms now)

@@ -129,10 +129,9 @@ static void open_view(struct view *view)
 static enum evidence_gap gap_of(const struct view *view)
 {
 	const struct opened_whatif *opened = view->state;
+	unsigned needs = EVIDENCE_CURRENT | EVIDENCE_CONTROLLER | EVIDENCE_CONFIRMED;
 
-	return evidence_since(
-		view->cl, EVIDENCE_CURRENT | EVIDENCE_CONTROLLER, opened->question.since)
-		.gap;
+	return evidence_since(view->cl, needs, opened->question.since).gap;
 }
 
 /* Data grows old and is confirmed without any change. */

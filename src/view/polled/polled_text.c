@@ -25,7 +25,7 @@ static dur_ms age_of_data(const struct cluster *cl, mono_ms now)
 {
 	/* A recording doesn't have the times of the requests. */
 	if (!cluster_is_stale(cl) && !cl->is_replayed)
-		return mono_since(now, cluster_as_of(cl));
+		return mono_since(now, cluster_confirmed_as_of(cl));
 	return mono_since(now, cl->kraft.advanced.ms ? cl->kraft.advanced : cl->topics_fact.seen);
 }
 

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""rules.py TOP [RULE...]: removes each rule from a built copy of the source, and runs its test."""
+"""rules.py TOP [RULE...]: removes each rule from a built copy of the source, and runs its test.
+
+rules.py TOP --find: only prints each rule whose removal or citation isn't in the source.
+"""
 
 import functools
 import os
@@ -85,9 +88,20 @@ def is_tested(rule, test):
         path.write_text(source)
 
 
+def find_rules():
+    for rule, (name, text, _) in REMOVALS.items():
+        source = (TOP / name).read_text()
+        if source.count(text) != 1:
+            print(f"{name} has the text of removal {rule} {source.count(text)} times")
+        if not re.search(rf"[Rr]ules? (?:[A-Z]\d+(?:,| and) )*{rule}\b", source):
+            print(f"{name} doesn't cite rule {rule}")
+
+
 def main():
     tests = read_tests()
     assert tests.keys() == REMOVALS.keys(), tests.keys() ^ REMOVALS.keys()
+    if sys.argv[2:] == ["--find"]:
+        return find_rules()
     rules = sys.argv[2:] or list(tests)
     n_tested = 0
     for number, rule in enumerate(rules, 1):

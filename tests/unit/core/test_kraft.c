@@ -195,6 +195,29 @@ static void a_higher_offset_of_another_broker_ends_no_standstill(void **unused)
 	assert_int_equal(apply(second), STANDSTILL_NONE);
 }
 
+static void an_offset_above_the_quorums_last_answer_ends_a_standstill(void **unused)
+{
+	struct event *second = event_at(EV_APPLIED, NULL, 5000);
+
+	applied(4000, 101);
+	assert_int_equal(quorum(4500, 107, 0), STANDSTILL_BROKER);
+	second->id = 2;
+	second->u.number = 108;
+	assert_int_equal(apply(second), STANDSTILL_NONE);
+	assert_int_equal(quorum(5600, 109, 0), STANDSTILL_NONE);
+	assert_int_equal(model_cluster(model)->kraft.advanced.ms, 5000);
+}
+
+static void a_step_to_an_offset_that_was_reached_long_ago_ends_no_standstill(void **unused)
+{
+	struct event *late = event_at(EV_APPLIED, NULL, 9000);
+
+	assert_int_equal(applied(8500, 101), STANDSTILL_QUORUM);
+	late->u.number = 102;
+	late->reached.ms = 2000;
+	assert_int_equal(apply(late), STANDSTILL_QUORUM);
+}
+
 static void quorum_led_by(struct fixture *fx, int32_t leader)
 {
 	struct event *ev = event_at(EV_QUORUM, NULL, fx->at);
@@ -244,6 +267,8 @@ UNIT_MAIN()
 		TEST(on_a_slow_link_a_standstill_waits_for_its_explanation),
 		TEST(one_broker_that_stands_still_does_not_blame_the_controllers),
 		TEST(a_higher_offset_of_another_broker_ends_no_standstill),
+		TEST(an_offset_above_the_quorums_last_answer_ends_a_standstill),
+		TEST(a_step_to_an_offset_that_was_reached_long_ago_ends_no_standstill),
 		TEST(a_first_connection_in_progress_leaves_the_view_live),
 		TEST(a_failed_query_during_an_election_hides_no_new_controller),
 	};

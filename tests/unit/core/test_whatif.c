@@ -492,6 +492,51 @@ static void a_verdict_waits_for_metadata_from_after_the_question(void **unused)
 	assert_int_equal(whatif_awaits_metadata_from(&wi, &question).ms, 0);
 }
 
+/* A trace has no confirmations, so the fixture has none either. */
+static void confirm(struct confirmation confirmation)
+{
+	struct event *ev = event_now(EV_BROKERS_ASKED);
+
+	confirmation.is_due = true;
+	ev->confirmation = confirmation;
+	model_apply(fx->md, ev);
+}
+
+static void a_verdict_waits_until_other_brokers_have_confirmed_its_metadata(void **unused)
+{
+	question.since.ms = fx->at;
+	alone("2.8", IN_SYNC);
+	confirm((struct confirmation){ .as_of.ms = question.since.ms - 1 });
+	assert_unknown("2", STOP_PENDING);
+	confirm((struct confirmation){ .as_of = question.since });
+	assert_true(str_starts(stopping("2"), "safe"));
+}
+
+static void a_migration_to_kraft_ends_the_wait_for_a_confirmation(void **unused)
+{
+	struct link_info link = { .state = LINK_UP, .is_kraft = true };
+
+	alone("2.8", IN_SYNC);
+	confirm((struct confirmation){ .as_of.ms = 1 });
+	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+	quorum((struct voter){ 103, 0, 400 }, 0);
+	assert_false(question.cl->confirmation.is_due);
+}
+
+static void a_source_that_is_being_replaced_proves_no_lost_controller(void **unused)
+{
+	struct event *refusal = event_of_broker(
+		EV_REASSIGNING, 4, "not the controller", (mono_ms){ fx->at }, fixture_now(fx));
+
+	alone("2.8", IN_SYNC);
+	refusal->doubt = DOUBT_CONTROLLER;
+	model_apply(fx->md, refusal);
+	confirm((struct confirmation){ .is_source_changing = true });
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_OLD_CACHE);
+	confirm((struct confirmation){ .is_source_changing = false });
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
+}
+
 static void new_brokers_with_old_leaders_prove_nothing(void **unused)
 {
 	alone("2.8", IN_SYNC);
@@ -513,6 +558,9 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		TEST(safe_expires_until_the_next_reading),
 		TEST(a_verdict_waits_for_metadata_from_after_the_question),
+		TEST(a_verdict_waits_until_other_brokers_have_confirmed_its_metadata),
+		TEST(a_migration_to_kraft_ends_the_wait_for_a_confirmation),
+		TEST(a_source_that_is_being_replaced_proves_no_lost_controller),
 		TEST(new_brokers_with_old_leaders_prove_nothing),
 		TEST(one_of_three_replicas_can_stop_and_two_never),
 		TEST(a_replica_that_is_out_of_sync_is_worth_waiting_for),

@@ -18,6 +18,8 @@ struct cache {
 	int32_t controller;
 	bool lists_fourth_broker, lacks_third_broker;
 	bool has_move; /* a partition has a new replica */
+	bool has_new_topic;
+	int32_t epoch; /* of a topic that all caches have; its leader changes with it */
 };
 
 /* A console without ZooKeeper. The bootstrap server is the fourth broker. */
@@ -58,10 +60,22 @@ static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 			.isr = replicas,
 			.n_isr = 1 },
 	};
-	struct md_topic topic = { .name = "t", .partitions = partitions, .n_partitions = 2 };
+	struct md_partition elected = partitions[0];
+	struct md_topic topics[3] = { { .name = "e", .partitions = &elected, .n_partitions = 1 } };
+	uint32_t n_topics = 1;
+
+	elected.leader = elected.leader_epoch = sim->caches[id].epoch;
+	if (sim->caches[id].has_new_topic)
+		topics[n_topics++] = (struct md_topic){
+			.name = "n", .partitions = partitions, .n_partitions = 1
+		};
+	if (sim->caches[id].has_move)
+		topics[n_topics++] = (struct md_topic){
+			.name = "t", .partitions = partitions, .n_partitions = 2
+		};
 	struct metadata md = {
-		.topics = &topic,
-		.n_topics = sim->caches[id].has_move,
+		.topics = topics,
+		.n_topics = n_topics,
 		.controller = sim->caches[id].controller,
 		.brokers = brokers,
 		.n_brokers = LISTED + sim->caches[id].lists_fourth_broker -
@@ -230,6 +244,79 @@ static void one_peer_outvotes_a_source_whose_controller_has_resigned(void **stat
 	schedule_free(&sim.sched);
 }
 
+static void one_peer_with_higher_epochs_is_newer_also_if_a_topic_was_created(void **state)
+{
+	struct simulation sim;
+
+	begin(&sim);
+	sim.caches[2].epoch = 1;
+	sim.caches[2].has_new_topic = true;
+	run(&sim, 5000);
+	assert_int_equal(sim.source, 2);
+	schedule_free(&sim.sched);
+}
+
+static void a_failed_source_is_followed_by_a_broker_that_has_agreed(void **state)
+{
+	for (int32_t old = 1; old <= 2; old++) {
+		struct simulation sim;
+
+		begin(&sim);
+		sim.caches[old].has_new_topic = true;
+		run(&sim, 5000);
+		schedule_link(sim.sched, 0, LINK_FAILED, sim.now);
+		run(&sim, 1500);
+		assert_int_equal(sim.source, 3 - old);
+		schedule_free(&sim.sched);
+	}
+}
+
+static void a_peer_that_knows_a_successor_replaces_a_silent_source_at_once(void **state)
+{
+	struct simulation sim;
+
+	begin(&sim);
+	sim.caches[2].controller = 1;
+	run(&sim, 5000);
+	assert_false(schedule_confirmation(sim.sched).is_source_changing);
+	schedule_silent(sim.sched, 0, true, sim.now);
+	assert_true(schedule_confirmation(sim.sched).is_source_changing);
+	run(&sim, STEP_MS);
+	assert_int_equal(sim.source, 2);
+	schedule_free(&sim.sched);
+}
+
+static dur_ms age_of_confirmation(struct simulation *sim)
+{
+	return mono_since(sim->now, schedule_confirmation(sim->sched).as_of);
+}
+
+static void a_late_peer_confirms_nothing_until_it_counts_as_silent(void **state)
+{
+	struct simulation sim;
+
+	begin(&sim);
+	assert_in_range(age_of_confirmation(&sim), 0, 2000);
+	schedule_throttled(sim.sched, 2, 60000, sim.now);
+	run(&sim, 10000);
+	assert_in_range(age_of_confirmation(&sim), 10000, 12000);
+	schedule_silent(sim.sched, 2, true, sim.now);
+	assert_in_range(age_of_confirmation(&sim), 0, 2000);
+	schedule_free(&sim.sched);
+}
+
+static void one_peer_with_an_old_fault_holds_no_confirmation_back(void **state)
+{
+	struct simulation sim;
+
+	begin(&sim);
+	sim.caches[2].has_move = true;
+	run(&sim, 10000);
+	assert_int_equal(sim.source, 0);
+	assert_in_range(age_of_confirmation(&sim), 0, 2000);
+	schedule_free(&sim.sched);
+}
+
 /* A single reading has its Metadata, and waits for the list of moves. */
 static void await_list(struct simulation *sim, bool has_move, dur_ms time)
 {
@@ -276,6 +363,11 @@ UNIT_MAIN()
 			a_single_reading_finds_an_unregistered_broker_in_any_order_of_answers),
 		cmocka_unit_test(one_peer_is_enough_to_name_the_successor_of_a_lost_controller),
 		cmocka_unit_test(one_peer_outvotes_a_source_whose_controller_has_resigned),
+		cmocka_unit_test(one_peer_with_higher_epochs_is_newer_also_if_a_topic_was_created),
+		cmocka_unit_test(a_failed_source_is_followed_by_a_broker_that_has_agreed),
+		cmocka_unit_test(a_peer_that_knows_a_successor_replaces_a_silent_source_at_once),
+		cmocka_unit_test(a_late_peer_confirms_nothing_until_it_counts_as_silent),
+		cmocka_unit_test(one_peer_with_an_old_fault_holds_no_confirmation_back),
 		cmocka_unit_test(metadata_is_repeated_only_if_the_first_list_lacks_its_move),
 		cmocka_unit_test(old_metadata_is_repeated_when_its_controller_fails),
 	};
