@@ -21,7 +21,7 @@ done < <(sed -nE 's/^\| ([A-Z][0-9]+) \|.*history ([0-9]+).*/\1 \2/p' "$top_srcd
 # These failed before their rules were widened.
 for seed in 10698 703312 22211 700955 702450 702870 704938 25293 28516 33458 38401 25855 1103862 1104281 \
     1204753 1206095 12489 13837 22798 27649 36074 50128 50330 700087 701877 900498 1103489 1600882 1605787 \
-    3100810 3202257 3301069 3303944 3402353; do
+    3100810 3202257 3301069 3303944 3402353 3403444 3403566; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
 # These show open faults of kafops. Move a seed to the list above when it passes.

@@ -250,28 +250,21 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 
 	if (view_is_newer(own, &br->view))
 		return false;
-	/* Rule S3. */
-	if (view_is_newer(&br->view, own))
+	if (view_is_newer(&br->view, own)) /* rule S3 */
 		return is_repeated || is_worse(br, own);
-	/* Rule S4. */
-	bool all_are_worse = is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own));
-	bool all_agree = second && second->view.digest == br->view.digest;
-	bool is_only_peer_and_controller = other == BROKER_NONE && br->id == own->controller;
-
-	if (all_are_worse)
-		return is_repeated || has_open_question(sched);
-	/* A cache that has just changed may be ahead of the others. */
-	bool is_spreading =
-		source->is_settled && mono_since(asked, source->since) < CACHE_SPREAD_MS;
-
-	if (!is_repeated || is_spreading)
+	/* Rule S4. A cache that has just changed may be ahead of the others. */
+	if (!is_repeated)
 		return false;
+	if (is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own)))
+		return true;
 	bool hides_fault =
 		br->view.n_lagging < own->n_lagging || br->view.n_brokers > own->n_brokers;
 
-	if (is_only_peer_and_controller)
-		return !hides_fault;
-	if (!all_agree || second->differs_since.ms > asked.ms) /* rule S17 */
+	if (other == BROKER_NONE)
+		return br->id == own->controller && !hides_fault;
+	if (!second || second->view.digest != br->view.digest)
+		return false;
+	if (second->differs_since.ms > asked.ms) /* rule S17 */
 		return false;
 	/* The controller's cache is usually the first to show a fault. */
 	return source->id != source->controller || !hides_fault;
@@ -460,7 +453,7 @@ void schedule_peer_metadata(
 		source->is_settled = false;
 		source->wait_from = now;
 	}
-	if (source->is_settled && may_be_spreading && !has_open_question(sched))
+	if (source->is_settled && may_be_spreading)
 		return;
 	if (is_known)
 		return;
@@ -531,6 +524,8 @@ void schedule_source_metadata(
 
 	if (++source->n_sampled >= WHOLE_EVERY && source->whole == WHOLE_NONE)
 		sample_compare_whole(sched);
+	if (id == source->next && target_find(sched, id))
+		target_find(sched, id)->outvoted.ms = 0; /* it has won a later vote */
 	if (is_first || id == source->next)
 		source->next = BROKER_NONE;
 	source->id = id;
