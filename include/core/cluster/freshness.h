@@ -18,9 +18,9 @@ struct partition;
 
 /* Without ZooKeeper, in ZooKeeper mode: what other brokers say about the source of Metadata. */
 struct confirmation {
-	bool is_due;             /* false: the cluster has no such source, or this is a recording */
+	bool is_required;        /* false: the cluster has no such source, or this is a recording */
 	bool is_source_changing; /* another broker is about to replace its answer */
-	mono_ms as_of; /* they have shown nothing newer or worse up to then; {0}: not yet */
+	mono_ms as_of;           /* the peers had nothing newer or worse by then; {0}: not yet */
 };
 
 /* What a verdict needs. Each also needs a source that works. */

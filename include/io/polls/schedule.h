@@ -74,13 +74,13 @@ bool schedule_drop_if_old(
 /* Without ZooKeeper, after schedule_answered. `judges`: other brokers also confirm partitions. */
 void schedule_source_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, bool judges, mono_ms now);
-/* How far the peers have confirmed the last such answer. */
+/* Chooses the peers again, and says how far they have confirmed the last such answer. */
 struct confirmation schedule_confirmation(struct schedule *sched);
 /* The first round compares all partitions with a peer, as each later question does. */
 void schedule_begin_whole(struct schedule *sched);
-/* The topics for the POLL_PEER_METADATA that goes to this broker now (NULL: all), and its answer.
- */
+/* The topics for the POLL_PEER_METADATA that goes to this broker now. NULL: all. */
 const struct poll_subjects *schedule_sample(struct schedule *sched, int32_t id);
+/* Takes its answer. NULL: the answer is from another cluster. */
 void schedule_peer_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now);
 /* This bootstrap server gets that poll too, because it may be a broker that Metadata lacks. */

@@ -61,9 +61,17 @@ static bool has_lost_brokers(const struct cluster *cl)
 	return cl->n_links_up == 0 ? has_tried : !has_answering_broker(cl);
 }
 
-/* Rule V6. The controller may have moved, and the next source will show that. */
-static bool awaits_other_source(const struct cluster *cl, const struct broker *controller)
+/* Rule V6. A source that is being replaced proves no fault. */
+static bool awaits_other_source(
+	const struct cluster *cl, const struct broker *controller, bool lacks_controller)
 {
+	bool is_first_reading = cl->asked_fact.know == KNOW_UNKNOWN;
+	/* During a migration, the caches always differ in their controller. */
+	bool is_changing =
+		cl->confirmation.is_source_changing && !cluster_controller_may_be_random(cl);
+
+	if (is_changing && (lacks_controller || is_first_reading))
+		return true;
 	if (!controller || !cluster_broker_is_silent(cl, controller))
 		return false;
 	mono_ms heard = controller->link.last_answer;
@@ -105,17 +113,12 @@ static struct evidence staleness_of_answers(const struct cluster *cl)
 			"The brokers are electing a controller. Try again in a moment." };
 	bool lacks_controller = cl->controller_fact.know != KNOW_PRESENT || !controller ||
 		cl->lacks_controller || cluster_broker_is_silent(cl, controller);
-	bool is_first_reading = cl->asked_fact.know == KNOW_UNKNOWN;
 
-	/* Rule V6. A source that is being replaced proves no fault. */
-	if (cl->confirmation.is_source_changing && (lacks_controller || is_first_reading))
+	if (awaits_other_source(cl, controller, lacks_controller))
 		return (struct evidence){ GAP_OLD_CACHE, "waiting for another broker",
-			"The brokers report different data, and kafops is querying another one. "
-			"Try again in a moment." };
-	if (awaits_other_source(cl, controller))
-		return (struct evidence){ GAP_OLD_CACHE, "waiting for another broker",
-			"A broker has stopped answering, and kafops is querying another one. "
-			"Try again in a moment." };
+			"A broker has stopped answering, or reports old data, so kafops is "
+			"querying "
+			"another one. Try again in a moment." };
 	if (lacks_controller)
 		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;
 	if (cl->is_overdue)
@@ -302,7 +305,7 @@ struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms
 
 	if (needs & EVIDENCE_CONTROLLER)
 		is_older |= awaits_controller_probe(cl, asked);
-	if ((needs & EVIDENCE_CONFIRMED) && cl->confirmation.is_due)
+	if ((needs & EVIDENCE_CONFIRMED) && cl->confirmation.is_required)
 		is_older |= cl->confirmation.as_of.ms < asked.ms;
 	if (!found.gap && is_older)
 		return pending;

@@ -445,7 +445,7 @@ void model_set_clock(struct model *md, mono_ms now)
 
 static void take_confirmation(struct model *md, const struct event *ev)
 {
-	if (!ev->confirmation.is_due && md->cl.mode != MODE_KRAFT) /* a migration ends the need */
+	if (!ev->confirmation.is_required && md->cl.mode != MODE_KRAFT) /* a migration ends the need */
 		return;
 	if (ev->confirmation.is_source_changing != md->cl.confirmation.is_source_changing)
 		md->bits |= CHG_CONN | CHG_CLUSTER;

@@ -145,10 +145,10 @@ void kclient_watch(struct kclient *kc, const struct kconn *conn, bool *is_ready)
 
 	if (!conn)
 		return;
-	if (kconn_hears_request_of(conn).ms && kconn_heard(conn).ms > kc->arriving.heard.ms) {
-		kc->arriving.requested = kconn_hears_request_of(conn);
-		kc->arriving.heard = kconn_heard(conn);
-	}
+	if (kconn_requested_at(conn).ms)
+		*array_push(kc->arriving, kc->n_arriving, kc->cap_arriving) =
+			(struct arriving){ .requested = kconn_requested_at(conn),
+				.heard = kconn_heard(conn) };
 	kclient_wake_at(kc, is_ready && *is_ready ? kc->now : kconn_deadline(conn));
 	for (size_t i = 0, n = kconn_poll(conn, fds); i < n; i++)
 		watch_fd(kc, fds[i], is_ready);
@@ -158,8 +158,7 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 {
 	uint64_t count;
 
-	kc->n_fds = 0;
-	kc->arriving.heard.ms = 0;
+	kc->n_fds = kc->n_arriving = 0;
 	kc->until = is_held ? (mono_ms){ kc->now.ms + FULL_WAIT_MS }
 			    : schedule_deadline(kc->polls, kc->now);
 	watch_fd(kc, (struct pollfd){ .fd = kc->wake, .events = POLLIN }, NULL);
@@ -244,6 +243,7 @@ static void kclient_destroy(void *arg)
 	mem_free(&kc->cluster_id);
 	mem_free(&kc->fds);
 	mem_free(&kc->marks);
+	mem_free(&kc->arriving);
 	close(kc->wake);
 	pthread_mutex_destroy(&kc->lock);
 	pthread_mutex_destroy(&kc->out_lock);

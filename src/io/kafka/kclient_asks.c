@@ -200,8 +200,9 @@ static void take_peer_metadata(struct klink *ln, struct event *ev)
 	const struct metadata *md = &ev->u.metadata->md;
 
 	if (ln->id >= 0) {
-		if (str_same(md->cluster_id, kc->cluster_id))
-			schedule_peer_metadata(kc->polls, ln->id, md, kc->now);
+		bool is_own_cluster = str_same(md->cluster_id, kc->cluster_id);
+
+		schedule_peer_metadata(kc->polls, ln->id, is_own_cluster ? md : NULL, kc->now);
 		record_compared(kc, ev);
 		return;
 	}
@@ -424,9 +425,14 @@ static bool is_behind_answer(const struct klink *ln)
 {
 	const struct kclient *kc = ln->kc;
 
-	if (ln->calls.n == 0 || kc->arriving.requested.ms > ln->calls.v[0].sent.ms)
-		return false;
-	return kc->arriving.heard.ms > mono_latest(ln->listened, kconn_heard(ln->conn)).ms;
+	for (size_t i = 0; ln->calls.n > 0 && i < kc->n_arriving; i++) {
+		const struct arriving *other = &kc->arriving[i];
+
+		if (other->requested.ms <= ln->calls.v[0].sent.ms &&
+			other->heard.ms > mono_latest(ln->listened, kconn_heard(ln->conn)).ms)
+			return true;
+	}
+	return false;
 }
 
 /* Rule L1. */

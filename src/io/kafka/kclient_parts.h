@@ -77,6 +77,11 @@ struct klink {
 	mono_ms applied_since;    /* when it first reported that offset */
 };
 
+/* An answer that has come in part. */
+struct arriving {
+	mono_ms requested, heard;
+};
+
 struct kclient {
 	uint32_t magic;
 	struct kclient_options opt; /* bootstrap and client_id are not used: below */
@@ -134,7 +139,8 @@ struct kclient {
 	bool **marks;             /* for each of them, what an event sets; may be NULL */
 	size_t n_fds, cap_fds, cap_marks;
 	mono_ms until;            /* the end of that wait; {0}: none */
-	struct { mono_ms requested, heard; } arriving; /* the unfinished answer whose bytes came last before that wait */
+	struct arriving *arriving; /* at the start of that wait */
+	size_t n_arriving, cap_arriving;
 };
 
 /* ---- kclient ---- */

@@ -325,7 +325,7 @@ bool kconn_is_hearing(const struct kconn *kc)
 	return kc->n_in > 0;
 }
 
-mono_ms kconn_hears_request_of(const struct kconn *kc)
+mono_ms kconn_requested_at(const struct kconn *kc)
 {
 	return kconn_is_hearing(kc) && kc->flying.n > 0 ? kc->flying.v[0]->requested : (mono_ms){ 0 };
 }

@@ -23,8 +23,6 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	if (!slot || !slot->is_open || (slot->at != id && !is_guarded(sched, slot)))
 		return;
 	kraft_note_view(sched, slot, now);
-	if (kind == POLL_PEER_METADATA)
-		slot->owner->compared = slot->timer.sent;
 	slot->is_refused = is_refused;
 	slot_plan(sched, slot, bytes, now);
 	slot->n_not_controller = 0;

@@ -58,15 +58,16 @@ struct polled_broker {
 	bool caps_min_isr;
 	mono_ms throttled_until;
 	struct known_offset handshake;
-	bool is_unlisted;       /* a bootstrap server that may be a broker which Metadata lacks */
-	mono_ms confirm_from;   /* it runs, and all caches should know that by then; {0}: no */
-	bool stays_unlisted;    /* after that time, the source and its peers were queried again */
-	mono_ms compared;       /* when its last answer as a peer was requested */
-	bool is_asked_whole;    /* that request, or the open one, was for more than the sample */
-	mono_ms differs_since;  /* from the source; {0}: it doesn't */
-	struct cache_view view; /* of its last answer as a peer */
-	bool lacks_controller;  /* that answer doesn't list the source's controller */
-	mono_ms outvoted;       /* its cache was old then, and may still be; {0}: no */
+	bool is_unlisted;        /* a bootstrap server that may be a broker which Metadata lacks */
+	mono_ms confirm_from;    /* it runs, and all caches should know that by then; {0}: no */
+	bool stays_unlisted;     /* after that time, the source and its peers were queried again */
+	mono_ms compared;        /* when its last answer as a peer was requested */
+	bool is_asked_whole;     /* that request, or the open one, was for more than the sample */
+	mono_ms useless_as_peer; /* its cache was empty then; {0}: it may be a peer */
+	mono_ms differs_since;   /* from the source; {0}: it doesn't */
+	struct cache_view view;  /* of its last answer as a peer */
+	bool omits_controller;   /* that answer doesn't list the source's controller */
+	mono_ms outvoted;        /* its cache was old then, and may still be; {0}: no */
 	struct slot slots[POLL_KINDS];
 };
 
@@ -178,6 +179,8 @@ void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now);
 void sample_choose(struct source_check *source, const struct metadata *md);
 /* The next comparison is of all partitions. */
 void sample_compare_whole(struct schedule *sched);
+/* The peers go back to the sample. */
+void sample_end_whole(struct schedule *sched);
 /* The peer's answer with all topics is still to come. */
 bool sample_owes_whole(const struct source_check *source, const struct polled_broker *br);
 /* Takes that answer. */

@@ -199,6 +199,15 @@ bool sample_owes_whole(const struct source_check *source, const struct polled_br
 		(!br->is_asked_whole || br->slots[POLL_PEER_METADATA].is_open);
 }
 
+/* A peer rests for the size of its last answer, which would delay the next confirmation. */
+void sample_end_whole(struct schedule *sched)
+{
+	for (size_t i = 0; sched->source.whole == WHOLE_BOTH && i < sched->n_brokers; i++)
+		if (sched->brokers[i]->is_asked_whole)
+			sched->brokers[i]->slots[POLL_PEER_METADATA].timer.due = (mono_ms){ 0 };
+	sched->source.whole = WHOLE_NONE;
+}
+
 /* One peer can't outvote the source, so a hidden fault needs the second peer's answer too. */
 void sample_take_whole(struct schedule *sched, struct polled_broker *br,
 	const struct cache_view *view, mono_ms now)
@@ -212,6 +221,6 @@ void sample_take_whole(struct schedule *sched, struct polled_broker *br,
 		source->whole = WHOLE_BOTH;
 		return;
 	}
-	source->whole = WHOLE_NONE;
+	sample_end_whole(sched);
 	slot_plan(sched, &br->slots[POLL_PEER_METADATA], 0, now); /* a sample follows as usual */
 }

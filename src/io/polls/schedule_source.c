@@ -46,7 +46,7 @@ static void choose_peers(struct schedule *sched)
 	for (size_t i = 0; i < sched->n_brokers; i++) {
 		const struct polled_broker *br = sched->brokers[i];
 
-		if (!can_answer(br) || br->id == next)
+		if (!can_answer(br) || br->useless_as_peer.ms || br->id == next)
 			continue;
 		if (br->id == source->controller) {
 			controller = br->id;
@@ -260,7 +260,7 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 	bool hides_fault =
 		br->view.n_lagging < own->n_lagging || br->view.n_brokers > own->n_brokers;
 
-	if (other == BROKER_NONE)
+	if (other == BROKER_NONE) /* rule S16 */
 		return br->id == own->controller && !hides_fault;
 	if (!second || second->view.digest != br->view.digest)
 		return false;
@@ -362,11 +362,11 @@ static bool knows_successor(const struct schedule *sched, const struct polled_br
 		return true;
 	if (source->id != BROKER_NONE && !can_answer(target_find(sched, source->id)))
 		return true;
-	return br->lacks_controller;
+	return br->omits_controller;
 }
 
 /* BROKER_NONE: no peer knows a successor of the source's controller. */
-static int32_t find_successors_source(const struct schedule *sched)
+static int32_t find_peer_with_successor(const struct schedule *sched)
 {
 	const struct source_check *source = &sched->source;
 
@@ -383,7 +383,7 @@ static int32_t find_successors_source(const struct schedule *sched)
 static void follow_successor(struct schedule *sched, mono_ms now)
 {
 	struct polled_broker *loser = target_find(sched, sched->source.id);
-	int32_t next = find_successors_source(sched);
+	int32_t next = find_peer_with_successor(sched);
 
 	if (sched->source.next != BROKER_NONE || next == BROKER_NONE)
 		return;
@@ -431,15 +431,20 @@ void schedule_peer_metadata(
 	struct source_check *source = &sched->source;
 	struct polled_broker *br = target_find(sched, id);
 
-	if (!br || md->n_brokers == 0)
+	if (!br)
 		return;
+	if (!md || md->n_brokers == 0) {
+		br->useless_as_peer = now;
+		return;
+	}
+	br->compared = br->slots[POLL_PEER_METADATA].timer.sent;
 	struct cache_view view = view_of(md, source);
 	bool is_known = br->differs_since.ms && view.digest == br->view.digest;
 	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS &&
 		!view_is_newer(&view, &source->view);
 
 	br->view = view;
-	br->lacks_controller = !metadata_lists_broker(md, source->controller);
+	br->omits_controller = !metadata_lists_broker(md, source->controller);
 	if (br->is_asked_whole)
 		sample_take_whole(sched, br, &view, now);
 	if (view.digest == source->view.digest) {
@@ -493,7 +498,7 @@ static void take_new_view(struct schedule *sched, bool is_other_source, mono_ms 
 
 	source->since = now;
 	if (source->whole == WHOLE_BOTH)
-		source->whole = WHOLE_NONE;
+		sample_end_whole(sched);
 	if (confirms_again && source->begins_whole)
 		sample_compare_whole(sched);
 	if (confirms_again)
@@ -546,28 +551,41 @@ void schedule_source_metadata(
 
 /* ---- what the peers have confirmed ---- */
 
-/* Rules V11 and V12. One peer with an old cache must not hold a verdict back. */
-static void confirm_source(struct schedule *sched)
+/* The first Metadata arrives before the schedule gets its brokers. */
+static bool has_listed_broker(const struct schedule *sched)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (!is_bootstrap(sched->brokers[i]))
+			return true;
+	return false;
+}
+
+/* Rules V11 and V12. Chooses the peers, and notes how far they confirm the source. */
+static void update_peers(struct schedule *sched)
 {
 	struct source_check *source = &sched->source;
 	mono_ms as_of = { 0 };
 	int n_peers = 0, n_worse = 0;
 
+	choose_peers(sched);
 	for (int i = 0; i < 2; i++) {
 		const struct polled_broker *br = target_find(sched, source->peers[i]);
 
-		if (!can_answer(br) || br->slots[POLL_PEER_METADATA].is_refused)
+		if (!br || br->slots[POLL_PEER_METADATA].is_refused)
 			continue;
-		if (!br->compared.ms || sample_owes_whole(source, br) ||
-			view_is_newer(&br->view, &source->view))
+		bool differs = br->view.digest != source->view.digest;
+
+		if (!br->compared.ms || sample_owes_whole(source, br))
+			return;
+		if (differs && view_is_newer(&br->view, &source->view))
 			return;
 		as_of = mono_earliest(as_of, br->compared);
 		n_peers++;
 		n_worse += is_worse(br, &source->view) && !view_is_newer(&source->view, &br->view);
 	}
-	if (n_peers == 0)
-		as_of = source->asked;
-	if (n_peers == 0 || n_worse < n_peers)
+	if (n_peers == 0 && has_listed_broker(sched))
+		source->confirmed = source->asked;
+	else if (n_worse < n_peers) /* one old cache must not hold a verdict back */
 		source->confirmed = mono_latest(source->confirmed, as_of);
 }
 
@@ -577,11 +595,10 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 
 	if (!source->since.ms || sched->kraft.is_on)
 		return (struct confirmation){ 0 };
-	choose_peers(sched);
-	confirm_source(sched);
-	return (struct confirmation){ .is_due = true,
-		.is_source_changing =
-			source->next != BROKER_NONE || find_successors_source(sched) != BROKER_NONE,
+	update_peers(sched);
+	return (struct confirmation){ .is_required = true,
+		.is_source_changing = source->next != BROKER_NONE ||
+			find_peer_with_successor(sched) != BROKER_NONE,
 		.as_of = source->confirmed };
 }
 
@@ -648,10 +665,12 @@ void source_update(struct schedule *sched, mono_ms now)
 
 	if (!source->since.ms)
 		return;
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (mono_since(now, sched->brokers[i]->useless_as_peer) >= CONFIRM_WAIT_MS)
+			sched->brokers[i]->useless_as_peer.ms = 0;
 	if (!sched->kraft.is_on)
 		follow_successor(sched, now);
-	choose_peers(sched);
-	confirm_source(sched);
+	update_peers(sched);
 	for (int i = 0; i < 2; i++) {
 		struct polled_broker *peer = target_find(sched, source->peers[i]);
 

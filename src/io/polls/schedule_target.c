@@ -60,8 +60,9 @@ bool target_is_trusted_controller(const struct schedule *sched, const struct pol
 static bool was_last(const struct schedule *sched, const struct polled_broker *br)
 {
 	int32_t at = sched->metadata->at;
+	bool was_bootstrap = at < BROKER_NONE;
 
-	return sched->times.is_alone && br->id == (at < BROKER_NONE ? sched->source.id : at);
+	return sched->times.is_alone && br->id == (was_bootstrap ? sched->source.id : at);
 }
 
 enum preference {
@@ -75,7 +76,7 @@ enum preference {
 };
 
 /* Rules S7 and S8. */
-static int preference(const struct schedule *sched, const struct polled_broker *br)
+static enum preference preference(const struct schedule *sched, const struct polled_broker *br)
 {
 	if (is_bootstrap(br))
 		return PREFER_BOOTSTRAP;
@@ -126,7 +127,7 @@ static bool is_candidate(const struct schedule *sched, const struct polled_broke
 		tried += mono_since(now, sched->begun) / sched->times.next_candidate;
 	for (size_t i = 0; i < sched->n_brokers; i++) {
 		const struct polled_broker *other = sched->brokers[i];
-		int lead = preference(sched, other) - preference(sched, br);
+		int lead = (int)preference(sched, other) - (int)preference(sched, br);
 
 		is_earlier = is_earlier && other != br;
 		rank += is_usable(other) && (lead > 0 || (lead == 0 && is_earlier));

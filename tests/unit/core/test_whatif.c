@@ -497,7 +497,7 @@ static void confirm(struct confirmation confirmation)
 {
 	struct event *ev = event_now(EV_BROKERS_ASKED);
 
-	confirmation.is_due = true;
+	confirmation.is_required = true;
 	ev->confirmation = confirmation;
 	model_apply(fx->md, ev);
 }
@@ -512,6 +512,18 @@ static void a_verdict_waits_until_other_brokers_have_confirmed_its_metadata(void
 	assert_true(str_starts(stopping("2"), "safe"));
 }
 
+static void a_late_confirmation_makes_the_data_look_older(void **unused)
+{
+	alone("2.8", IN_SYNC);
+	mono_ms read = cluster_as_of(question.cl);
+
+	confirm((struct confirmation){ .as_of.ms = read.ms - 500 });
+	assert_int_equal(cluster_confirmed_as_of(question.cl).ms, read.ms);
+	fx->at += 10000;
+	fixture_said(fx, "lives 1 2 3 4\n" IN_SYNC "\nmetadata 4 all controller=4");
+	assert_int_equal(cluster_confirmed_as_of(question.cl).ms, read.ms + 2500);
+}
+
 static void a_migration_to_kraft_ends_the_wait_for_a_confirmation(void **unused)
 {
 	struct link_info link = { .state = LINK_UP, .is_kraft = true };
@@ -520,7 +532,7 @@ static void a_migration_to_kraft_ends_the_wait_for_a_confirmation(void **unused)
 	confirm((struct confirmation){ .as_of.ms = 1 });
 	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
 	quorum((struct voter){ 103, 0, 400 }, 0);
-	assert_false(question.cl->confirmation.is_due);
+	assert_false(question.cl->confirmation.is_required);
 }
 
 static void a_source_that_is_being_replaced_proves_no_lost_controller(void **unused)
@@ -559,6 +571,7 @@ UNIT_MAIN()
 		TEST(safe_expires_until_the_next_reading),
 		TEST(a_verdict_waits_for_metadata_from_after_the_question),
 		TEST(a_verdict_waits_until_other_brokers_have_confirmed_its_metadata),
+		TEST(a_late_confirmation_makes_the_data_look_older),
 		TEST(a_migration_to_kraft_ends_the_wait_for_a_confirmation),
 		TEST(a_source_that_is_being_replaced_proves_no_lost_controller),
 		TEST(new_brokers_with_old_leaders_prove_nothing),

@@ -19,7 +19,8 @@ struct cache {
 	bool lists_fourth_broker, lacks_third_broker;
 	bool has_move; /* a partition has a new replica */
 	bool has_new_topic;
-	int32_t epoch; /* of a topic that all caches have; its leader changes with it */
+	bool is_empty;         /* the broker has just started */
+	int32_t leader, epoch; /* of a topic that all caches have */
 };
 
 /* A console without ZooKeeper. The bootstrap server is the fourth broker. */
@@ -64,7 +65,8 @@ static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 	struct md_topic topics[3] = { { .name = "e", .partitions = &elected, .n_partitions = 1 } };
 	uint32_t n_topics = 1;
 
-	elected.leader = elected.leader_epoch = sim->caches[id].epoch;
+	elected.leader = sim->caches[id].leader;
+	elected.leader_epoch = sim->caches[id].epoch;
 	if (sim->caches[id].has_new_topic)
 		topics[n_topics++] = (struct md_topic){
 			.name = "n", .partitions = partitions, .n_partitions = 1
@@ -82,6 +84,8 @@ static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 			sim->caches[id].lacks_third_broker,
 	};
 
+	if (sim->caches[id].is_empty)
+		md = (struct metadata){ .controller = BROKER_NONE };
 	if (kind == POLL_METADATA && schedule_drop_if_old(sim->sched, id, &md, 0, sim->now))
 		return;
 	sim->n_readings += kind == POLL_METADATA;
@@ -249,7 +253,7 @@ static void one_peer_with_higher_epochs_is_newer_also_if_a_topic_was_created(voi
 	struct simulation sim;
 
 	begin(&sim);
-	sim.caches[2].epoch = 1;
+	sim.caches[2].leader = sim.caches[2].epoch = 1;
 	sim.caches[2].has_new_topic = true;
 	run(&sim, 5000);
 	assert_int_equal(sim.source, 2);
@@ -317,6 +321,131 @@ static void one_peer_with_an_old_fault_holds_no_confirmation_back(void **state)
 	schedule_free(&sim.sched);
 }
 
+static void a_peer_with_the_same_state_confirms_also_with_higher_epochs(void **state)
+{
+	struct simulation sim;
+
+	begin(&sim);
+	sim.caches[2].epoch = 2;
+	run(&sim, 10000);
+	assert_in_range(age_of_confirmation(&sim), 0, 2000);
+	schedule_free(&sim.sched);
+}
+
+static void an_empty_cache_does_not_speak_against_a_peer_that_shows_a_fault(void **state)
+{
+	struct simulation sim;
+
+	begin(&sim);
+	sim.caches[1].is_empty = true;
+	sim.caches[2].has_move = true;
+	run(&sim, 10000);
+	assert_int_equal(sim.source, 2);
+	schedule_free(&sim.sched);
+}
+
+static void the_answer_of_a_bootstrap_server_does_not_confirm_itself(void **state)
+{
+	static const int32_t ids[] = { 0, BOOTSTRAP };
+	struct md_broker broker = { .id = 0 };
+	struct metadata md = { .brokers = &broker, .n_brokers = 1 };
+	struct poll_times times = poll_times_alone();
+	struct schedule *sched = schedule_new(&times, 1u << POLL_METADATA, false, 1);
+	mono_ms now = { 1000 };
+	struct request request;
+
+	schedule_brokers(sched, ids + 1, 1, now);
+	schedule_link(sched, BOOTSTRAP, LINK_UP, now);
+	assert_true(schedule_next(sched, now, &request.kind, &request.id));
+	schedule_answered(sched, POLL_METADATA, BOOTSTRAP, 0, false, now);
+	schedule_source_metadata(sched, 0, &md, true, now);
+	assert_int_equal(schedule_confirmation(sched).as_of.ms, 0);
+	schedule_brokers(sched, ids, 2, now); /* the only broker has no peer */
+	assert_int_equal(schedule_confirmation(sched).as_of.ms, now.ms);
+	schedule_free(&sched);
+}
+
+static void of_two_brokers_the_controller_wins_unless_it_lacks_a_fault(void **state)
+{
+	for (int has_fault = 0; has_fault <= 1; has_fault++) {
+		struct simulation sim;
+
+		begin(&sim);
+		schedule_link(sim.sched, 2, LINK_FAILED, sim.now);
+		sim.caches[0].controller = sim.caches[1].controller = 1;
+		sim.caches[0].has_move = has_fault;
+		sim.caches[1].has_new_topic = true;
+		run(&sim, 10000);
+		assert_int_equal(sim.source, has_fault ? 0 : 1);
+		schedule_free(&sim.sched);
+	}
+}
+
+static void a_new_source_with_lower_epochs_is_passed_over(void **state)
+{
+	for (dur_ms moment = 0; moment < 3000; moment += 100) {
+		struct simulation sim;
+
+		begin(&sim);
+		run(&sim, moment);
+		sim.caches[0].leader = sim.caches[0].epoch = 1;
+		sim.caches[2] = sim.caches[0];
+		answer(&sim, POLL_METADATA, 0);
+		schedule_link(sim.sched, 0, LINK_FAILED, sim.now);
+		for (int i = 0; i < 300; i++) {
+			run(&sim, STEP_MS);
+			assert_int_not_equal(sim.source, 1);
+		}
+		assert_int_equal(sim.source, 2);
+		schedule_free(&sim.sched);
+	}
+}
+
+static void an_outvoted_broker_is_the_last_choice_also_when_it_agrees_again(void **state)
+{
+	struct simulation sim;
+
+	begin(&sim);
+	sim.caches[1].has_new_topic = sim.caches[2].has_new_topic = true;
+	run(&sim, 5000);
+	assert_int_equal(sim.source, 1);
+	sim.caches[0].has_new_topic = true;
+	run(&sim, 5000);
+	schedule_link(sim.sched, 1, LINK_FAILED, sim.now);
+	run(&sim, 1500);
+	assert_int_equal(sim.source, 2);
+	schedule_free(&sim.sched);
+}
+
+static void a_source_that_changes_with_the_second_peer_is_not_outvoted(void **state)
+{
+	for (dur_ms moment = 5000; moment < 8000; moment += 100) {
+		struct simulation sim;
+
+		begin(&sim);
+		sim.caches[1].has_new_topic = true;
+		run(&sim, moment);
+		sim.caches[0].has_new_topic = sim.caches[2].has_new_topic = true;
+		run(&sim, 3000);
+		assert_int_equal(sim.source, 0);
+		schedule_free(&sim.sched);
+	}
+}
+
+static void a_question_goes_to_the_peers_before_the_source(void **state)
+{
+	struct simulation sim;
+	struct request request;
+	int n_peers = 0;
+
+	begin(&sim);
+	schedule_follow(sim.sched, &(struct needs){ .question = sim.now });
+	for (; schedule_next(sim.sched, sim.now, &request.kind, &request.id); n_peers++)
+		assert_int_equal(request.kind, POLL_PEER_METADATA);
+	assert_int_equal(n_peers, 2);
+	schedule_free(&sim.sched);
+}
+
 /* A single reading has its Metadata, and waits for the list of moves. */
 static void await_list(struct simulation *sim, bool has_move, dur_ms time)
 {
@@ -368,6 +497,14 @@ UNIT_MAIN()
 		cmocka_unit_test(a_peer_that_knows_a_successor_replaces_a_silent_source_at_once),
 		cmocka_unit_test(a_late_peer_confirms_nothing_until_it_counts_as_silent),
 		cmocka_unit_test(one_peer_with_an_old_fault_holds_no_confirmation_back),
+		cmocka_unit_test(a_peer_with_the_same_state_confirms_also_with_higher_epochs),
+		cmocka_unit_test(an_empty_cache_does_not_speak_against_a_peer_that_shows_a_fault),
+		cmocka_unit_test(the_answer_of_a_bootstrap_server_does_not_confirm_itself),
+		cmocka_unit_test(of_two_brokers_the_controller_wins_unless_it_lacks_a_fault),
+		cmocka_unit_test(a_new_source_with_lower_epochs_is_passed_over),
+		cmocka_unit_test(an_outvoted_broker_is_the_last_choice_also_when_it_agrees_again),
+		cmocka_unit_test(a_source_that_changes_with_the_second_peer_is_not_outvoted),
+		cmocka_unit_test(a_question_goes_to_the_peers_before_the_source),
 		cmocka_unit_test(metadata_is_repeated_only_if_the_first_list_lacks_its_move),
 		cmocka_unit_test(old_metadata_is_repeated_when_its_controller_fails),
 	};
