@@ -314,10 +314,14 @@ static void an_assigned_replica_that_never_joins_is_an_alarm_after_the_grace(voi
 
 static void a_shrink_by_the_controller_is_an_alarm_at_the_next_poll(void **unused)
 {
+	mono_ms last_reading = cluster_as_of(fixture_cluster(fx));
+
+	wait_for(1000);
 	kafka.isr = 3;
 	epoch++;
 	poll_metadata();
 	assert_quiet();
+	assert_int_equal(cluster_as_of(fixture_cluster(fx)).ms, last_reading.ms);
 	wait_for(1000);
 	poll_metadata();
 	assert_string_equal(report().summary, "1 under-replicated");
@@ -476,6 +480,17 @@ static void a_new_topic_may_appear_with_an_unlisted_move(void **unused)
 	assert_false(is_healthy_with_short_isr());
 }
 
+static void a_new_topic_is_under_replicated_or_moving_until_the_next_list(void **unused)
+{
+	wait_for(LONG_CACHE_LAG_MS + 1000);
+	assert_true(is_healthy_with_short_isr());
+	wait_for(LONG_CACHE_LAG_MS + 1000);
+	assert_string_equal(report().summary, "1 under-replicated or moving");
+	poll_reassignments();
+	assert_false(is_healthy_with_short_isr());
+	assert_string_equal(report().summary, "1 under-replicated");
+}
+
 static void restarts_are_no_flapping(void **unused)
 {
 	for (int i = 0; i < 5; i++) {
@@ -508,6 +523,8 @@ UNIT_MAIN()
 		CLAIM(a_broker_that_leaves_two_isrs_is_an_alarm_at_once, through_brokers),
 		CLAIM(an_added_partition_has_some_seconds_for_its_first_leader, with_zookeeper),
 		CLAIM(a_new_topic_may_appear_with_an_unlisted_move, through_brokers),
+		CLAIM(a_new_topic_is_under_replicated_or_moving_until_the_next_list,
+			through_brokers),
 		CLAIM(a_controller_that_dies_gets_no_grace, with_zookeeper),
 		CLAIM(a_command_reads_again_only_for_a_new_finding_without_a_failure,
 			with_zookeeper),
