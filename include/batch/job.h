@@ -158,6 +158,8 @@ void batch_hint_part(struct batch_job *job);
 void batch_warn_unmatched(struct batch_job *job);
 /* The same for --group. */
 void batch_warn_unmatched_groups(struct batch_job *job);
+/* Warns about each entry of --accept that matches none of `topics`. `noun` says whose topics they are: "plan". */
+void batch_warn_unused_accept(struct batch_job *job, const char *const *topics, size_t n, const char *noun);
 /* The entries of such a list that match neither a listed topic nor one of `names`, or NULL. */
 const char *batch_unmatched(struct batch_job *job, const char *const *names, size_t n);
 

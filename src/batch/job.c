@@ -8,6 +8,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/strset.h"
 #include "base/typed.h"
 #include "base/utf8.h"
 #include "batch/reported.h"
@@ -226,6 +227,29 @@ void batch_warn_unmatched_groups(struct batch_job *job)
 		if (!has_match)
 			batch_warn(job, "no group matches %s", pattern_prepared(entry));
 	}
+}
+
+void batch_warn_unused_accept(struct batch_job *job, const char *const *topics, size_t n, const char *noun)
+{
+	if (!job->opt->plan.accept)
+		return;
+	struct pattern *accepted = pattern_new(job->opt->plan.accept, NULL);
+	const char *rest = as_list(accepted);
+	struct strset sorted = { 0 };
+
+	strset_fill(&sorted, topics, n);
+	for (struct pattern *entry; (entry = next_entry(&rest)) != NULL; pattern_free(&entry)) {
+		SCOPED_STRBUF(text);
+
+		/* listener:NAME and unchecked:NAME are no topics. */
+		if (strchr(pattern_prepared(entry), ':'))
+			continue;
+		if (pattern_find_unmatched(entry, (const char *const *)sorted.v, sorted.n, &text))
+			batch_warn(job, "warning: --accept %s matches no topic of this %s. Check its spelling.",
+				   STR_QUOTE(text.s, 80), noun);
+	}
+	strset_fini(&sorted);
+	pattern_free(&accepted);
 }
 
 const char *batch_unmatched(struct batch_job *job, const char *const *names, size_t n)

@@ -3,6 +3,7 @@
 #include "batch/plan_request.h"
 
 #include "app/planfile.h"
+#include "base/array.h"
 #include "batch/configs.h"
 #include "batch/groups.h"
 #include "batch/rates.h"
@@ -198,6 +199,27 @@ static void check_cluster_id(struct plan *plan, const struct batch_job *job)
 			expected);
 }
 
+/* A goal may leave a topic where it is, so each topic that it could have moved counts. */
+static void warn_of_unused_accept(const struct plan_request *rq, struct batch_job *job)
+{
+	const struct strset *selected = rq->goal.topics;
+	const char **names = NULL;
+	size_t n = 0, cap = 0;
+
+	if (!job->opt->plan.accept || plan_has_error(rq->plan))
+		return;
+	if (rq->has_goal) {
+		for (size_t i = 0; i < job->cl->n_topics; i++)
+			if (!selected || strset_has(selected, job->cl->topics[i]->name))
+				*array_push(names, n, cap) = job->cl->topics[i]->name;
+	} else {
+		for (size_t i = 0; i < rq->plan->n; i++)
+			*array_push(names, n, cap) = rq->plan->v[i].topic;
+	}
+	batch_warn_unused_accept(job, names, n, "plan");
+	mem_free(&names);
+}
+
 static void note_saved_rate(struct batch_job *job, int64_t rate, const char *option)
 {
 	if (rate > 0)
@@ -270,6 +292,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	note_saved_rate(job, rq->facts.settings.dir_throttle - opt->plan.dir_throttle,
 		"replica-alter-log-dirs-throttle");
 	rq->goal.topics = job->pattern || opt->topics_file ? &rq->topics : NULL;
+	warn_of_unused_accept(rq, job);
 	if (rq->has_goal && !plan_has_error(rq->plan))
 		goal_plan(rq->plan, &rq->goal, &rq->facts);
 	else if (opt->any_log_dir)

@@ -29,6 +29,17 @@ is '... also with the consent for a loss, or for another topic' \
     "$(checked --accept-data-loss --accept clips)" '3 "less-protection"'
 is 'the last line has the escaped name' "$(printed_options "${run[@]}")" "${execute[*]} --accept 'pay\\.eu'"
 is '... also for kafops plan' "$(printed_options plan --reassignment-json-file plan.json)" "--accept 'pay\\.eu'"
+
+# unused ARG...: prints the exit status, and the entries of --accept that get a warning.
+unused() { answer_of '[.warnings[] | capture("--accept (?<entry>.*) matches no topic of this plan").entry]' "$@"; }
+is 'each entry of --accept that matches no topic of the file gets a warning' \
+    "$(unused plan --reassignment-json-file plan.json --accept pay,clips)" '3 ["pay","clips"]'
+is '... also from reassign, and if the plan needs no other consent' \
+    "$(unused "${run[@]}" --accept 'listener:TLS,pay.*,clip')" '0 ["clip"]'
+is '... and from a goal, for which its selected topics count' \
+    "$(unused plan --drain 2 --topic clips --accept clips,pay.eu)" '0 ["pay.eu"]'
+is '... even those that it leaves where they are' "$(unused plan --drain 4 --accept clips,clip)" '0 ["clip"]'
+
 plan_of pay.eu '[2,1]'
 is 'two replicas in two racks need no option' "$(printed_options "${run[@]}")" "${execute[*]}"
 

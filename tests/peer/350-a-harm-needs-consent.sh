@@ -52,6 +52,8 @@ on_broker_2 advertised.listeners IN://b:1
 is 'a missing listener is an outage' "$(printed elect --topic '.*')" '--operate --execute --accept listener:OUT'
 is '... which a mistyped name does not accept' "$(elect --accept order)" '5 "refused elected"'
 ok '... and kafops says so' warns '--accept order matches no topic of this change'
+ok '... also after the name of a listener' \
+    grep -q -- '--accept order matches no topic' <(alone elect --topic '.*' --accept listener:OUT,order 2>&1)
 misplace
 is '... but a second --accept does' "$(elect --accept spare --accept 'orders\.v2')" '0 "elected elected"'
 misplace

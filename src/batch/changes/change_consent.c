@@ -1,11 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "change_consent.h"
 
-#include <string.h>
-
 #include "base/mem.h"
-#include "base/strset.h"
-#include "core/pattern/pattern.h"
 
 void consent_put_options(
 	const struct batch_change *bc, const struct harms *refused, struct strbuf *out)
@@ -22,27 +18,13 @@ void consent_put_options(
 void consent_warn_unused(const struct batch_change *bc)
 {
 	const struct command *cm = bc->cm;
-	struct strset topics = { 0 };
-	SCOPED_STRBUF(part);
-
-	if (!bc->consent.pattern)
-		return;
 	const char **names = mem_array(cm->n_items + cm->n_left_out + 1, sizeof(*names));
 
 	for (size_t i = 0; i < cm->n_items; i++)
 		names[i] = cm->items[i].topic;
 	for (size_t i = 0; i < cm->n_left_out; i++)
 		names[cm->n_items + i] = cm->left_out[i].topic;
-	strset_fill(&topics, names, cm->n_items + cm->n_left_out);
-	bool is_unused = pattern_find_unmatched(
-		bc->consent.pattern, (const char *const *)topics.v, topics.n, &part);
-
-	/* A script may give the same value to safe-to-stop, which knows more than topics. */
-	if (is_unused && !strchr(part.s, ':'))
-		batch_warn(bc->job,
-			"warning: --accept %s matches no topic of this change. Check its spelling.",
-			STR_QUOTE(part.s, 80));
-	strset_fini(&topics);
+	batch_warn_unused_accept(bc->job, names, cm->n_items + cm->n_left_out, "change");
 	mem_free(&names);
 }
 

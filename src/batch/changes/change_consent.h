@@ -9,7 +9,7 @@
  * them. */
 void consent_put_options(
 	const struct batch_change *bc, const struct harms *refused, struct strbuf *out);
-/* Warns of a part of --accept that matches no topic of the change. */
+/* Warns of each part of --accept that matches no topic of the change. */
 void consent_warn_unused(const struct batch_change *bc);
 /* Sets the field "harms" of an item that has any. */
 void consent_put_harms(const struct batch_change *bc, const struct command_item *it, json_t *out);
