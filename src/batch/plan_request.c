@@ -286,6 +286,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		.settings = plan_settings_for(rq->plan, opt->plan),
 		.accepts_loss = opt->accepts_loss,
 		.has_no_early_election = opt->no_elect || opt->no_wait,
+		.has_no_election = opt->no_elect,
 		.is_for_run = job->reassign != NULL };
 	rq->facts.settings.parallel = (uint32_t)opt->parallel;
 	note_saved_rate(job, rq->facts.settings.throttle - opt->plan.throttle, "throttle");

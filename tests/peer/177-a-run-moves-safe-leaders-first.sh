@@ -34,6 +34,20 @@ ok 'the check counts the leaders that move early' grep -q 'changes in 6 partitio
 is '... and none with --no-elect' "$(note --no-elect)" '0 []'
 is '... or if the throttle makes the copies small' "$(note --throttle 2MB)" '0 []'
 
+jq -n '{partitions: [{topic: "equal", partition: 0, replicas: [2, 1]}]}' >order.json
+jq '.partitions += [{topic: "tiny", partition: 0, replicas: [2, 4]}]' order.json >both.json
+# leaders FILE ARG...: prints the exit status, and the first sentence of each note about leaders.
+leaders()
+{
+    answer_of '[.findings[] | select(.kind | test("^leader-changes|^leaders-stay")) | .text | split(".")[0]] | join(". ")' \
+        reassign --reassignment-json-file "$@"
+}
+readonly kept='With --no-elect, the run keeps the leader of 1 partition'
+is 'with --no-elect, a leader that stays in its list does not change' "$(leaders order.json --no-elect)" "0 \"$kept\""
+is '... but a leader that the plan removes does' \
+    "$(leaders both.json --no-elect)" "0 \"The leader changes in 1 partition. $kept\""
+is '--no-wait only delays the elections' "$(leaders both.json --no-wait)" '0 "The leader changes in 2 partitions"'
+
 alone reassign "${plan[@]}" --operate --execute --expect-partitions 6 >run.out 2>&1 &
 ok 'the run elects the successors that have all records' poll has_elected 'equal=2 smaller=2'
 given '{topics: {"*": {partitions: {"0": {epoch: 1}}}}}' # as after Kafka's cancel

@@ -39,6 +39,7 @@ struct plan_facts {
 	bool is_preview;          /* no offsets are read, so a loss that needs them is a warning */
 	bool accepts_loss;        /* --accept-data-loss */
 	bool has_no_early_election;    /* --no-elect or --no-wait: each leader sends its copies */
+	bool has_no_election;          /* --no-elect: the run elects none at the end either */
 	const struct harms *confirmed; /* by the boxes of the console; may be NULL */
 };
 

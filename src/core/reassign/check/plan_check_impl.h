@@ -34,6 +34,7 @@ enum mark {
 	MARK_MAY_STOP,     /* ... or would be, if min.insync.replicas rose by one */
 	MARK_TIERED,       /* it adds a replica to a topic with remote data */
 	MARK_NEW_LEADER,   /* another broker leads after the run */
+	MARK_LEADER_STAYS, /* ... or would, but the run has --no-elect */
 	MARK_ELECTS_EARLY, /* a run can elect the first replica as the copy begins */
 
 	MARK_LOSES,         /* a new replica or leader deletes records that are kept today */

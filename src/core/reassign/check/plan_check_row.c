@@ -201,9 +201,14 @@ static void add_traffic(struct check_row *row, const struct entry_diff *df)
 	row->actual_then = diff_keeps_leader(df) ? df->pt->leader : row->leader_then;
 }
 
-static bool gets_new_leader(const struct entry_diff *df)
+/* Kafka itself replaces only a leader that leaves the list. */
+static uint32_t leader_marks(const struct entry_diff *df)
 {
-	return df->entry->replicas[0] != df->pt->leader && !diff_keeps_leader(df);
+	if (df->entry->replicas[0] == df->pt->leader || diff_keeps_leader(df))
+		return 0;
+	if (df->ck->fa->has_no_election && plan_entry_has(df->entry, df->pt->leader))
+		return 1 << MARK_LEADER_STAYS;
+	return 1 << MARK_NEW_LEADER;
 }
 
 /* Offsets that the check hasn't read rarely forbid the election. */
@@ -272,7 +277,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->marks |= is_close_to_outage(&df) << MARK_MAY_STOP;
 	row->marks |= (df.n_added > 0 && topic_has_remote_data(df.cl, df.tp)) << MARK_TIERED;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
-	row->marks |= gets_new_leader(&df) << MARK_NEW_LEADER;
+	row->marks |= leader_marks(&df);
 	row->marks |= can_elect_early(&df) << MARK_ELECTS_EARLY;
 	row_add_harms(row);
 	row_add_defaults(row, &df);

@@ -436,6 +436,16 @@ static void announce_elections(struct report *rp, const struct plan_check *ck)
 			partitions_text(rp, ck->by_mark[MARK_NEW_LEADER]), UNITS_COUNT((int64_t)n));
 }
 
+/* The checks for harm still judge the preferred leader, because Kafka may elect it later. */
+static void announce_kept_leaders(struct report *rp, const struct plan_check *ck)
+{
+	if (ck->by_mark[MARK_LEADER_STAYS])
+		REPORT(rp, KIND_LEADERS_STAY, BROKER_NONE, NULL,
+			"With --no-elect, the run keeps the leader of %s. Kafka can still elect "
+			"the preferred leader later, if auto.leader.rebalance.enable is on.",
+			partitions_text(rp, ck->by_mark[MARK_LEADER_STAYS]));
+}
+
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
 {
 	check_sizes_apply(rp, ck->fa);
@@ -458,6 +468,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_within(rp, ck);
 	announce_cancel(rp, ck);
 	announce_elections(rp, ck);
+	announce_kept_leaders(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
 		check_owners(rp, ck);
