@@ -32,6 +32,12 @@ with_printed()
     options=$(alone safe-to-stop "$@" | sed -n 's/^\(If you\|To accept\) .*, use //p')
     echo "$options: $(eval "verdict $1 $options")"
 }
+# cure: runs the command that kafops prints for a stop of broker 1. Prints its exit status and the planned replicas.
+cure()
+{
+    run_shown "$(alone safe-to-stop 1 | sed -n 's/^To keep the records, [^:]*: //p') --json"
+    echo "$? $(jq -c '[.items[].target_replicas]' "$scratch/answer.log")"
+}
 readonly unknown='5 "unknown"' safe='0 "safe"' loses='3 "never data-loss"' unreachable='3 "never no-listener"'
 
 is 'brokers that are alike are safe, without a query for offsets' "$(verdict 1) $(requests offsets)" "$safe 0"
@@ -50,7 +56,11 @@ setting 2 log.retention.bytes=1000000
 is 'a next leader that keeps fewer bytes is not safe' "$(verdict 1 --wait --for 1m)" "$loses"
 ok '... with the amount, the cause and the option' \
     warns 'about 500 of 600 records.*log.retention.bytes=1000000.*--accept-data-loss'
-ok '... and the cure' prints 'kafops plan --demote 2 --topic clips$' 1
+ok '... and the cure' prints 'kafops plan .*--demote 2 --topic clips$' 1
+is '... which works as printed' "$(cure)" '0 [[1,3,2]]'
+clips '{replicas: [1, 2]}'
+is '... also if it must replace the only other replica' "$(cure)" '0 [[1,3]]'
+clips '{replicas: [1, 2, 3]}'
 is '--accept-data-loss continues' "$(verdict 1 --accept-data-loss)" "$safe"
 is '... but --accept does not' "$(verdict 1 --accept clips)" "$loses"
 is '... and it accepts no outage' "$(verdict 1,2,3 --accept-data-loss)" '3 "never offline"'
@@ -162,6 +172,7 @@ ok '... and checks a smaller replica until it has the offsets' wait_text CHECKIN
 no_faults
 ok '... and then counts the loss' wait_text 'Broker 2 has already deleted 484 of 600'
 ok '... which is not safe' screen_has 'NEVER SAFE'
+ok '... and its cure names the cluster' screen_has "$address --demote 2"
 clips '{logs: null}'
 keys q q q
 

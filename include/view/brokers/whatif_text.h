@@ -17,7 +17,8 @@ struct whatif_text {
 	const char *down; /* the brokers that count as stopped */
 };
 
-struct whatif_text whatif_text_of(
-	const struct stop_question *question, const struct whatif *wi, struct arena *ar);
+/* `connection` has the options that lead a printed command to the cluster, each after a blank. */
+struct whatif_text whatif_text_of(const struct stop_question *question, const struct whatif *wi,
+	const char *connection, struct arena *ar);
 
 #endif

@@ -255,7 +255,8 @@ static bool may_become_safe(const struct whatif *wi)
 
 static void say_waiting(struct batch_job *job)
 {
-	struct whatif_text text = whatif_text_of(&job->stop->question, &job->stop->wi, job->ar);
+	struct whatif_text text = whatif_text_of(
+		&job->stop->question, &job->stop->wi, batch_connection(job), job->ar);
 	const char *why = job->stop->wi.verdict == STOP_UNKNOWN ? text.doubt : text.harm;
 
 	batch_say(arena_printf(job->ar, "waiting. %s %s", why, text.advice));
@@ -294,7 +295,7 @@ static int safe_to_stop(struct batch_job *job)
 	stop->question.problems = job->world.problems;
 	await_verdict(job);
 	job->stream.n_items = stop->wi.n;
-	stop->text = whatif_text_of(&stop->question, &stop->wi, stop->wi.ar);
+	stop->text = whatif_text_of(&stop->question, &stop->wi, batch_connection(job), stop->wi.ar);
 	stop->rows = stop->wi.effects;
 	if (job->opt->output == OUTPUT_TABLE)
 		prepare_table(job);

@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "core/run/run_list.h"
 #include "view/brokers/whatif_text.h"
 #include "view/list/view.h"
 
@@ -221,6 +222,13 @@ static void head_notes(struct view *view, const struct whatif *wi)
 			"More settings differ. The command kafops safe-to-stop lists them all.");
 }
 
+static const char *connection_of(const struct view *view)
+{
+	const struct run_list *runs = view->world->runs;
+
+	return runs && runs->options.cluster ? runs->options.cluster : "";
+}
+
 static void describe(struct view *view)
 {
 	static const enum cell_style styles[] = { [STOP_SAFE] = CELL_GOOD,
@@ -228,7 +236,8 @@ static void describe(struct view *view)
 		[STOP_NEVER] = CELL_WRONG,
 		[STOP_UNKNOWN] = CELL_DEGRADED };
 	const struct opened_whatif *opened = view->state;
-	struct whatif_text text = whatif_text_of(&opened->question, &opened->wi, view->page.text);
+	struct whatif_text text = whatif_text_of(
+		&opened->question, &opened->wi, connection_of(view), view->page.text);
 	enum cell_style style = styles[opened->wi.verdict];
 
 	if (opened->wi.verdict == STOP_UNKNOWN && opened->wi.doubt.kind == STOP_PENDING) {

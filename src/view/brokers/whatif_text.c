@@ -222,17 +222,18 @@ static const char *outage_advice(
 }
 
 /* No setting brings back the records that a follower has deleted. */
-static void put_loss_advice(struct strbuf *sb, const struct effect *loss)
+static void put_loss_advice(struct strbuf *sb, const struct effect *loss, const char *connection)
 {
 	begin_sentence(sb);
 	if (loss->isr_after.n > 1)
 		strbuf_printf(sb,
-			"To keep the records, first put that broker last: kafops plan --demote %d",
-			loss->next_leader);
+			"To keep the records, first put that broker last: kafops plan%s --demote "
+			"%d",
+			connection, loss->next_leader);
 	else
 		strbuf_printf(sb,
-			"To keep the records, first replace that replica: kafops plan --drain %d",
-			loss->next_leader);
+			"To keep the records, first replace that replica: kafops plan%s --drain %d",
+			connection, loss->next_leader);
 	SCOPED_STRBUF(pattern);
 
 	pattern_add_topic(&pattern, loss->topic);
@@ -240,21 +241,21 @@ static void put_loss_advice(struct strbuf *sb, const struct effect *loss)
 	strbuf_put_shell(sb, pattern.s);
 }
 
-static const char *lasting_advice(
-	const struct cluster *cl, const struct whatif *wi, size_t n_nodes, struct arena *ar)
+static const char *lasting_advice(const struct stop_question *question, const struct whatif *wi,
+	const char *connection, struct arena *ar)
 {
 	const struct effect *loss = find_worst(wi, EFFECT_DATA_LOSS);
 	const struct effect *unreachable = find_worst(wi, EFFECT_NO_LISTENER);
 	SCOPED_STRBUF(sb);
 
-	strbuf_put(&sb, outage_advice(cl, wi, n_nodes, ar));
+	strbuf_put(&sb, outage_advice(question->cl, wi, question->nodes.n, ar));
 	if (unreachable) {
 		begin_sentence(&sb);
 		strbuf_printf(
 			&sb, "Add the listener to broker %d first.", unreachable->next_leader);
 	}
 	if (loss)
-		put_loss_advice(&sb, loss);
+		put_loss_advice(&sb, loss, connection);
 	return strbuf_to_arena(&sb, ar);
 }
 
@@ -504,8 +505,8 @@ static const char *offline_dir_advice(const struct stop_question *question, stru
 		br->id, step);
 }
 
-struct whatif_text whatif_text_of(
-	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
+struct whatif_text whatif_text_of(const struct stop_question *question, const struct whatif *wi,
+	const char *connection, struct arena *ar)
 {
 	static const char *const headlines[] = { [STOP_SAFE] = "SAFE   You can stop",
 		[STOP_WAIT] = "WAIT   It isn't safe yet to stop",
@@ -530,7 +531,7 @@ struct whatif_text whatif_text_of(
 	if (wi->verdict == STOP_NEVER)
 		text.advice = offline_dir_advice(question, ar);
 	if (!text.advice)
-		text.advice = lasting_advice(question->cl, wi, question->nodes.n, ar);
+		text.advice = lasting_advice(question, wi, connection, ar);
 	if (wi->verdict == STOP_UNKNOWN && wi->doubt.kind == STOP_SHORT_ISR)
 		text.advice = wait_advice(question->cl, wi, ar);
 	else if (wi->verdict == STOP_UNKNOWN)

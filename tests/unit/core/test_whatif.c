@@ -163,15 +163,16 @@ static void consumers_stop_under_min_isr_from_kafka_3_7_on(void **unused)
 {
 	with_zookeeper(TOPIC("a", "1,2") STATE("a", "1", "1,2") MIN_ISR("a", "3"));
 	stopping("2");
-	assert_true(str_ends(whatif_text_of(&question, &wi, ar).harm, "with acks=all."));
+	assert_true(str_ends(whatif_text_of(&question, &wi, "", ar).harm, "with acks=all."));
 	assert_int_equal(wi.effects[0].min_isr, 3);
 	connect_brokers("3.7");
 	stopping("2");
-	assert_true(str_ends(whatif_text_of(&question, &wi, ar).harm, "and all consumers."));
+	assert_true(str_ends(whatif_text_of(&question, &wi, "", ar).harm, "and all consumers."));
 	assert_int_equal(wi.effects[0].min_isr, 2);
-	assert_non_null(strstr(whatif_text_of(&question, &wi, ar).advice, "Give it 4 replicas"));
 	assert_non_null(
-		strstr(whatif_text_of(&question, &wi, ar).advice, "lower the setting to 2"));
+		strstr(whatif_text_of(&question, &wi, "", ar).advice, "Give it 4 replicas"));
+	assert_non_null(
+		strstr(whatif_text_of(&question, &wi, "", ar).advice, "lower the setting to 2"));
 }
 
 static void a_replica_that_is_out_of_sync_is_worth_waiting_for(void **unused)
@@ -388,7 +389,7 @@ static struct whatif_text text_accepting(const char *pattern)
 	pattern_free(&question.consent.pattern);
 	question.consent.pattern = pattern ? pattern_new(pattern, &err) : NULL;
 	stopping("1");
-	return whatif_text_of(&question, &wi, ar);
+	return whatif_text_of(&question, &wi, "", ar);
 }
 
 static const char *advice_accepting(const char *pattern)
