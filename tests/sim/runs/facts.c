@@ -9,6 +9,7 @@
 #include "tests/sim/runs/world.h"
 
 enum { POLL_MS = 5000, SETTINGS_MS = 60000, ALONE_MS = 2000, LAG_MS = 300, SLOW_MS = 4000 };
+enum { HANG_MS = 10000 }; /* after this time, io/kafka gives a controller up */
 enum { STORAGE_ERROR = 56, RECORD_BYTES = 1000 };
 
 /* The two times of an event. */
@@ -182,6 +183,18 @@ static bool poll_settings(struct process *pr, int32_t id)
 	return true;
 }
 
+/* Rule H1 of core/cluster/rules.md. */
+static void report_hang(struct process *pr)
+{
+	struct world *w = pr->w;
+	bool is_overdue = pr->list_asked_at && w->now >= pr->list_asked_at + HANG_MS;
+
+	if (is_overdue && !model_cluster(pr->md)->has_stuck_list)
+		model_apply(pr->md,
+			event_of_broker(
+				EV_REASSIGNING, w->controller, CONTROLLER_HANGS_TEXT, NOW(w)));
+}
+
 /* The answer passes through the controller's queue. The driver needs only its time. */
 static void poll_controller(struct process *pr)
 {
@@ -192,6 +205,8 @@ static void poll_controller(struct process *pr)
 		pr->list_asked_at = 0;
 	else if (!pr->list_asked_at && w->now >= pr->listed_at + (w->is_polled ? SECOND : POLL_MS))
 		pr->list_asked_at = w->now;
+	if (w->now < w->held_until)
+		report_hang(pr);
 	if (!pr->list_asked_at || w->now < w->held_until ||
 		requests_are_queued(w, pr->list_asked_at))
 		return;

@@ -195,6 +195,37 @@ static void loses_target_unseen(struct world *w, const struct action *ac)
 			.pt = ac->pt });
 }
 
+/* The target is down for 40 s, and this fault begins before it returns. */
+static void delays_target(struct world *w, const struct action *ac, fault_fn *fault)
+{
+	target_dies(w, &(struct action){ .pt = ac->pt, .duration = 40 * SECOND });
+	world_schedule(w,
+		(struct action){ .fn = fault,
+			.moment = ac->moment,
+			.delay = 25 * SECOND,
+			.duration = 50 * SECOND,
+			.pt = ac->pt });
+}
+
+static void target_returns_without_leader(struct world *w, const struct action *ac)
+{
+	delays_target(w, ac, source_dies);
+}
+
+static void target_returns_to_hung_controller(struct world *w, const struct action *ac)
+{
+	delays_target(w, ac, controller_hangs);
+}
+
+static void names_lost_target(struct world *w)
+{
+	const struct run_part *part = w->processes->saved->parts;
+
+	if (part->state != PART_FAILED || !strstr(part->error, "The broker is down."))
+		fail(w, "result: %s is %s (%s)", w->parts->name, part_state_names[part->state],
+			part->error ? part->error : "no error");
+}
+
 static void ends_partition_without_target(struct world *w)
 {
 	if (w->processes->saved->parts->ended_at.ms >
@@ -672,5 +703,12 @@ const struct scenario scenarios[] = {
 	FINDS("an early leader with a shorter log", short_successor, HIDES_SHORT_LOG, "records"),
 	FINDS("a forgotten old leader", leader_drain, FORGETS_OLD_LEADER, "leader",
 		.fault = operator_cancels_all, .next_fault = process_restarts),
+
+	{ "the time without a leader doesn't count against a replica", new_leader,
+		target_returns_without_leader, .moments = BIT(AT_IN_SYNC), .more_rounds = 2 },
+	{ "... nor the time in which the controller hangs", new_leader,
+		target_returns_to_hung_controller, .moments = BIT(AT_IN_SYNC), .more_rounds = 2 },
+	{ "a target that stays down fails its partition, with that cause", new_leader, loses_target,
+		.check = names_lost_target, .moments = BIT(AT_IN_SYNC) },
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -71,6 +71,13 @@ struct early_election {
 	mono_ms unexpected_at; /* the last step in which the rates didn't allow for it */
 };
 
+/* What decides whether a replica can catch up. */
+struct sync_state {
+	int32_t replica; /* the broker of the replica that is out of sync; BROKER_NONE: none is */
+	enum know is_alive;
+	int32_t leader, leader_epoch;
+};
+
 /* A partition from when it is scheduled until it has ended. */
 struct task {
 	struct run_part *part;
@@ -95,6 +102,7 @@ struct task {
 	mono_ms harm_since;               /* the brokers differ in a way that may do harm */
 	bool needs_config, needs_offsets; /* in this step, to compare brokers that differ */
 	struct early_election early;
+	struct sync_state awaited; /* since awaited_at */
 	struct dir_task dirs[];
 };
 
@@ -250,6 +258,7 @@ struct driver {
 	uint64_t others_hash;    /* of the times of their last requests */
 	mono_ms unanswered_at;   /* the controller's queue may hold a request; {0}: it holds none */
 	mono_ms flushed_at;      /* when that was ruled out */
+	mono_ms uncontrolled_at; /* the last step in which no controller worked */
 	mono_ms forwarded_until; /* a KRaft broker may still forward a request without an answer */
 	mono_ms watched_at;      /* the last step; {0}: none, or its data was stale */
 	mono_ms watch_saved_at, decided_at[2];

@@ -424,6 +424,8 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 		return NULL;
 	watch_cluster(dr);
 	recheck_watch_brokers(dr);
+	if (dr->cl->controller_fact.know == KNOW_ABSENT || cluster_controller_hangs(dr->cl))
+		dr->uncontrolled_at = dr->now;
 	const char *halted = why_halted(dr);
 
 	if (halted) {

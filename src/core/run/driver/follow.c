@@ -196,27 +196,69 @@ bool follow_wants_election(const struct driver *dr, const struct task *task)
 }
 
 /* Only for the replicas that the run is responsible for: added ones, and the new leader. */
-static bool verify_isr(struct driver *dr, struct task *task)
+static struct sync_state sync_state_of(const struct driver *dr, const struct task *task)
 {
-	struct run_part *part = task->part;
+	const struct run_part *part = task->part;
+	const struct partition *pt = task->pt;
 
 	for (size_t i = 0; i < part->target.n_replicas; i++) {
 		int32_t id = part->target.replicas[i];
+		enum know is_alive = cluster_broker_alive(dr->cl, id);
 
 		if (!part_adds(part, id) && (i > 0 || !follow_wants_election(dr, task)))
 			continue;
-		if (ids_has(task->pt->isr, task->pt->n_isr, id) &&
-			cluster_broker_alive(dr->cl, id) == KNOW_PRESENT)
+		if (ids_has(pt->isr, pt->n_isr, id) && is_alive == KNOW_PRESENT)
 			continue;
-		if (task_shows(dr, task, task->awaited_at, PATIENCE_MS + cluster_isr_delay(dr->cl)))
-			drive_end(dr, part, PART_FAILED,
-				drive_text(dr,
-					"The replicas are as planned, but the replica on broker %d "
-					"is not in sync.",
-					id));
-		return false;
+		return (struct sync_state){ .replica = id,
+			.is_alive = is_alive,
+			.leader = pt->leader,
+			.leader_epoch = pt->leader_epoch };
 	}
-	return true;
+	return (struct sync_state){ .replica = BROKER_NONE };
+}
+
+static bool sync_state_same(const struct sync_state *a, const struct sync_state *b)
+{
+	return a->replica == b->replica && a->is_alive == b->is_alive && a->leader == b->leader &&
+		a->leader_epoch == b->leader_epoch;
+}
+
+static const char *sync_obstacle(const struct sync_state *state)
+{
+	if (state->is_alive == KNOW_ABSENT)
+		return " The broker is down.";
+	if (state->leader == BROKER_NONE)
+		return " The partition has no leader.";
+	return "";
+}
+
+/*
+ * A replica catches up only while its broker, a leader and the controller work. Short outages of
+ * these can follow each other, so the wait begins again after each change.
+ */
+static bool verify_isr(struct driver *dr, struct task *task)
+{
+	struct sync_state state = sync_state_of(dr, task);
+
+	if (!task->awaited_at.ms || !sync_state_same(&state, &task->awaited))
+		task->awaited_at = dr->now;
+	task->awaited = state;
+	if (state.replica == BROKER_NONE)
+		return true;
+	mono_ms since = task->awaited_at;
+
+	if (dr->run->mode != RUN_CANCELLING) {
+		since = mono_latest(since, dr->uncontrolled_at);
+		if (dr->uncontrolled_at.ms == dr->now.ms)
+			drive_block(dr, "No controller works. The run waits for one.");
+	}
+	if (task_shows(dr, task, since, PATIENCE_MS + cluster_isr_delay(dr->cl)))
+		drive_end(dr, task->part, PART_FAILED,
+			drive_text(dr,
+				"The replicas are as planned, but the replica on broker %d is not "
+				"in sync.%s",
+				state.replica, sync_obstacle(&state)));
+	return false;
 }
 
 /* An election leaves out a silent broker. It soon answers again, or loses its session. */
@@ -276,8 +318,6 @@ static void follow_arrived(struct driver *dr, struct task *task)
 	}
 	if (!dirs_follow(dr, task))
 		return;
-	if (!task->awaited_at.ms)
-		task->awaited_at = dr->now;
 	if (!verify_isr(dr, task) || !recheck_allows_end(dr, task))
 		return;
 	if (!follow_wants_election(dr, task)) {
