@@ -7,7 +7,7 @@
 readonly release_commit=bbf8009b
 
 # program_of COMMIT: prints the path of that commit's program, configured like this build.
-# The program is kept in against/ for the next run.
+# The program is kept in against/ for the next run. A newer compiler may warn about old code.
 program_of()
 (
     options=$("$top_builddir/config.status" --config)
@@ -16,7 +16,7 @@ program_of()
     [ -x "$program" ] || {
         mkdir "$scratch/source-$1" && cd "$scratch/source-$1" &&
             git -C "$top_srcdir" archive "$1" | tar -x &&
-            autoreconf -fi && eval "./configure $options" && make -j"$(nproc)" kafops &&
+            autoreconf -fi && eval "./configure $options --disable-werror" && make -j"$(nproc)" kafops &&
             install -D kafops "$program"
     } >"$scratch/build.log" 2>&1 || { tail -n 20 "$scratch/build.log" >&2; exit 1; }
     echo "$program"
