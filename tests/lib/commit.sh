@@ -4,7 +4,7 @@
 # Builds the program of another commit, for a comparison.
 
 # shellcheck disable=SC2034  # for the suites
-readonly release_commit=bbf8009b
+readonly release_commit=4e71ef1e
 
 # program_of COMMIT: prints the path of that commit's program, configured like this build.
 # The program is kept in against/ for the next run. A newer compiler may warn about old code.
