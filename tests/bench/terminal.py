@@ -45,7 +45,8 @@ class Console:
         files = [(os.POSIX_SPAWN_OPEN, fd, os.ttyname(far_end), os.O_RDWR, 0) for fd in range(3)]
         env = {**(env or fresh_state()), "TERM": "xterm-256color", "KAFOPS_REPORT_KEYS": "1"}
         self.begun = now_ms()
-        self.pid = os.posix_spawn(args[0], words(args), env, file_actions=files, setsid=True)
+        # Some builds of Python lack posix_spawn's own setsid. This command keeps the process id.
+        self.pid = os.posix_spawnp("setsid", words(["setsid", "--ctty", *args]), env, file_actions=files)
         os.close(far_end)
 
     def __enter__(self):
