@@ -11,8 +11,8 @@ struct setting {
 };
 
 static const struct setting broker_settings[] = { { "auto.create.topics.enable", "false" },
-	{ "delete.topic.enable", "true" }, { "log.dirs", "/data/d1/kafka,/data/d2/kafka" },
-	{ "min.insync.replicas", "2" }, { NULL } };
+	{ "delete.topic.enable", "true" }, { "inter.broker.protocol.version", "2.8-IV1" },
+	{ "log.dirs", "/data/d1/kafka,/data/d2/kafka" }, { "min.insync.replicas", "2" }, { NULL } };
 
 /* The keys of a topic in Kafka 2.8, so that the answer has its real size. */
 static const struct setting topic_settings[] = { { "cleanup.policy", "delete" },

@@ -12,7 +12,7 @@
 . "$(dirname "$0")/../lib/commit.sh"
 
 here=$top_srcdir/tests/bench
-default_parts='console commands planner plans names ssh trips zookeeper kraft run saves drain'
+default_parts='console commands planner plans names ssh trips caches zookeeper kraft run saves drain'
 read -ra parts <<<"${BENCH:-$default_parts}"
 for part in "${parts[@]}"; do
     [[ " $default_parts drains " == *" $part "* ]] ||
@@ -40,6 +40,7 @@ run_part()
     ssh) compare ssh ec9856a9 ;; # its limits are shares of that release's load
     planner) compare planner bbf8009b ;; # its limits are multiples of that release's figures
     trips) compare trips 4e71ef1e ;; # its limit is one more round trip than that release
+    caches) compare caches 4e71ef1e ;; # its limits are multiples of that release's figures
     *) compare "$1" "$release_commit" ;;
     esac
 }

@@ -3,9 +3,9 @@
 
 import contextlib
 import os
-import signal
 from dataclasses import dataclass
 
+from load import CLUSTER, idle_loads
 from tap import note
 from terminal import LOADED, PATIENCE_MS, Console
 from turns import PROGRAMS, now_ms, scripted_brokers, take_turns
@@ -13,10 +13,6 @@ from verdict import OURS, RELEASE, Row, number
 
 DOWN = b"\x1bOB"
 KEY_BYTES_MAX = 30_000
-CLUSTER = ("--topics", 2500, "--partitions", 20, "--brokers", 30, "--groups", 1000, "--writes", 10,
-           "--prefix", "prod.eu-west-1.checkout.order-events-")
-SETTLE_SECONDS = 60  # the first sizes, rates and topic configs
-MINUTES = 2
 # Each log dir has about 4 TB, and these writes fill the rest in ten minutes.
 FILLING_CLUSTER = (*CLUSTER, "--writes", 5400)
 DISK_SIZE = "8TB"
@@ -37,60 +33,12 @@ VIEWS = {"overview": View("1", 1.2), "topics": View("2", 1 / 3), "groups": View(
          "log dirs": View("6", 1 / 2), "Goal": View("7", 1 / 2)}
 
 
-@dataclass
-class Load:
-    """A minute of answers, by the name of their API."""
-    requests: dict
-    megabytes: dict
-
-    def without_metadata(self):
-        return sum(self.megabytes.values()) - self.megabytes["Metadata"]
-
-    def text(self):
-        return ", ".join(f"{api} {self.megabytes[api]:.1f} MB in {count:.0f}"
-                         for api, count in self.requests.items())
-
-
-def take_load(brokers, minutes):
-    """Also restarts the counts."""
-    brokers.send_signal(signal.SIGHUP)
-    counts = [word.split(":") for word in brokers.stdout.readline().split()]
-    return Load({api: int(requests) / minutes for api, requests, _ in counts},
-                {api: int(size) / 1e6 / minutes for api, _, size in counts})
-
-
-def rest(consoles, seconds):
-    end = now_ms() + seconds * 1000
-    while now_ms() < end:
-        for console in consoles:
-            console.rest(20)
-
-
-def idle_loads():
-    """Returns a Load for each view and program. Each console has its own brokers."""
-    with contextlib.ExitStack() as stack:
-        clusters, consoles = {}, []
-        for view in VIEWS:
-            for name, program in PROGRAMS.items():
-                brokers = clusters[view, name] = stack.enter_context(scripted_brokers(*CLUSTER))
-                console = stack.enter_context(Console(program, *brokers.source, columns=120, rows=35))
-                console.wait(LOADED)
-                console.press(VIEWS[view].key)
-                consoles.append(console)
-        rest(consoles, SETTLE_SECONDS)
-        for brokers in clusters.values():
-            take_load(brokers, 1)
-        rest(consoles, MINUTES * 60)
-        assert all(console.shows(LOADED) for console in consoles), "a console lost the cluster"
-        return {key: take_load(brokers, MINUTES) for key, brokers in clusters.items()}
-
-
 def load_row(view, ours, release):
     """The ratio leaves Metadata out."""
     note(f"{view}, {OURS}: {ours.text()}")
     note(f"{view}, {RELEASE}: {release.text()}")
     share = ours.without_metadata() / release.without_metadata()
-    row = Row(f"Idle {view}, a minute", f"{number(sum(ours.megabytes.values()))} MB", f"{share:.2f}")
+    row = Row(f"Idle {view}, a minute", f"{number(ours.total())} MB", f"{share:.2f}")
     row.notes.append(f"{number(sum(ours.requests.values()))} requests")
     if share > VIEWS[view].most:
         row.failures.append(f"above {VIEWS[view].most:.2f} times the bytes of the release")
@@ -151,6 +99,6 @@ def alarm_row():
 def figures():
     yield held_key_row()
     yield alarm_row()
-    loads = idle_loads()
+    loads = idle_loads({name: view.key for name, view in VIEWS.items()})
     for view in VIEWS:
         yield load_row(view, loads[view, OURS], loads[view, RELEASE])
