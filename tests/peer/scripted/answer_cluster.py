@@ -44,6 +44,10 @@ def log_internal_topics(request, names):
             request.log("may-create", name)
 
 
+def topic_ids_of(cluster):
+    return {name: pack("qq", 7, index) for index, name in enumerate(cluster.topics)}
+
+
 def metadata_with_ids(request):
     body = request.body
     count = take_count(body)
@@ -57,7 +61,7 @@ def metadata_with_ids(request):
     brokers = [pack("i", number) + compact_text(host) + pack("i", port) + compact_text(rack) + b"\0"
                for number, host, port, rack in listed_brokers(request)]
     rights = sum(1 << ACL_OPERATIONS[name] for name in cluster.rights or [])
-    topic_ids = {name: pack("qq", 7, index) for index, name in enumerate(cluster.topics)}
+    topic_ids = topic_ids_of(cluster)
     topics = []
     for name, error, partitions in listed_topics(request, names if count >= 0 else cluster.topics):
         entries = [partition_head(cluster, number, part) + compact_ids(part.replicas)

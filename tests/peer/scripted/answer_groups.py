@@ -2,25 +2,35 @@
 """Answers the reads and the changes of consumer groups. Only ListGroups minds who coordinates a group."""
 import time
 
-from kafka_wire import array, ids, pack, take, take_text, text
+from kafka_wire import array, compact_array, compact_text, ids, pack, take, take_text, text
 
 from . import errors
 from .state import Group
 
 QUOTA_TOLERANCE_MS = 10
+TYPES_VERSION = 5  # of ListGroups
 
 
 def groups(request):
     request.begin("groups")
     cluster = request.cluster
     hidden = errors.GROUP_AUTHORIZATION_FAILED
-    entries = [text(name) + text(group.protocol) for name, group in cluster.groups.items()
-               if group.listed and cluster.coordinator_of(group) == request.broker
-               and request.error(name) != hidden]
+    listed = {name: group for name, group in cluster.groups.items()
+              if group.listed and cluster.coordinator_of(group) == request.broker
+              and request.error(name) != hidden}
     error = 0 if request.error() == hidden else request.error()
     pause = (cluster.quota_ms - QUOTA_TOLERANCE_MS) / 1000
     request.store.quota_ends[request.broker] = time.monotonic() + pause
-    return pack("ih", cluster.quota_ms, error) + array(entries)
+    head = pack("ih", cluster.quota_ms, error)
+    if request.version == TYPES_VERSION:
+        return head + compact_array([typed_entry(request, *pair) for pair in listed.items()]) + b"\0"
+    return head + array([text(name) + text(group.protocol) for name, group in listed.items()])
+
+
+def typed_entry(request, name, group):
+    protocol = group.protocol if group.type == "classic" else group.type
+    state = request.store.epochs.state_of(name, group)
+    return b"".join(map(compact_text, (name, protocol, state, group.type))) + b"\0"
 
 
 def members(request):
@@ -30,7 +40,7 @@ def members(request):
     for name in names:
         group = request.cluster.groups.get(name)
         state, listed = "Dead", []
-        if group:
+        if group and group.type == "classic":
             state = "Stable" if group.members else "Empty"
             listed = [member_entry(member_id, member) for member_id, member in group.members.items()]
         entries.append(pack("h", request.error(name)) + text(name) + text(state) + text("consumer")
@@ -54,7 +64,9 @@ def commits(request):
     request.begin("commits", subjects=[name])
     error = request.error(name)
     topics = []
-    for topic, offsets in request.cluster.groups.get(name, Group()).offsets.items():
+    group = request.cluster.groups.get(name, Group())
+    committed = {} if group.type == "share" else group.offsets
+    for topic, offsets in committed.items():
         entries = [pack("iqhh", number, offset, 0, request.error(topic))
                    for number, offset in offsets.items()]
         if entries and not error:

@@ -29,7 +29,7 @@ def offsets(request):
         if error or not partition:
             return pack("hqq", error, -1, -1)
         if wanted >= 0:
-            return pack("hqq", 0, *search(partition, wanted))
+            return pack("hqq", 0, *search(partition, wanted, time.time() + request.store.clock.leaped))
         if wanted == EARLIEST:
             return pack("hqq", 0, -1, partition.on(request.broker, "start"))
         if replica == CONSUMER and partition.withholds_end:
@@ -47,12 +47,12 @@ def offsets(request):
     return pack("i", 0) + request.for_partitions(answer)
 
 
-def search(partition, wanted_ms):
+def search(partition, wanted_ms, now):
     """Returns the timestamp and the offset of the first record from that time on."""
     if partition.dated == []:
         return -1, -1
     first, last = partition.dated or (partition.start, partition.end - 1)
-    now_ms = int(time.time() * 1000)
+    now_ms = int(now * 1000)
     last_ms = now_ms - partition.idle_seconds * 1000
     offset = max(first, last - (last_ms - wanted_ms) // 1000)
     if partition.future_record is not None and offset >= partition.future_record:

@@ -4,9 +4,10 @@ from typing import Callable, NamedTuple
 
 from kafka_wire import compact_array, pack, take, take_compact_text
 
-from . import answer_changes, answer_cluster, answer_configs, answer_groups, answer_login, answer_logs
+from . import (answer_changes, answer_cluster, answer_configs, answer_groups, answer_login, answer_logs,
+               answer_newer_groups)
 from .errors import REBOOTSTRAP_REQUIRED
-from .state import KRAFT_APIS
+from .state import GROUP_APIS, KRAFT_APIS
 
 
 class Api(NamedTuple):
@@ -25,6 +26,7 @@ def versions(request):
         return pack("h", error) + compact_array([]) + pack("ib", 0, 0)
 
     offered = {name: span for name, span in cluster.apis.items() if cluster.kraft or name not in KRAFT_APIS}
+    offered |= GROUP_APIS.get(cluster.groups_as_in, {})
     if "metadata" in offered and b"librdkafka" in request.body.getvalue():
         offered["metadata"] = [0, answer_cluster.TAILS_VERSION]
     entries = [pack("hhhb", BY_NAME[name].key, *span, 0) for name, span in offered.items()]
@@ -53,7 +55,7 @@ BY_NAME = {
     "commit": Api(8, answer_groups.commit),
     "commits": Api(9, answer_groups.commits),
     "members": Api(15, answer_groups.members),
-    "groups": Api(16, answer_groups.groups),
+    "groups": Api(16, answer_groups.groups, 3),
     "handshake": Api(17, answer_login.handshake),
     "versions": Api(18, versions),
     "delete": Api(20, answer_changes.delete),
@@ -74,6 +76,10 @@ BY_NAME = {
     "unregister": Api(64, answer_changes.unregister, 0),
     "transactions": Api(65, answer_logs.transactions, 0),
     "list-transactions": Api(66, answer_logs.list_transactions, 0),
+    "consumer-members": Api(69, answer_newer_groups.consumer_members, 0),
     "eligible": Api(75, answer_cluster.eligible, 0),
+    "share-members": Api(77, answer_newer_groups.share_members, 0),
+    "streams-members": Api(89, answer_newer_groups.streams_members, 0),
+    "share-offsets": Api(90, answer_newer_groups.share_offsets, 0),
 }
 BY_KEY = {api.key: api for api in BY_NAME.values()}

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """One request to a scripted broker: its line in FOLDER/requests, and the faults that hit it."""
+import time
 from dataclasses import replace
 
 from kafka_wire import (array, compact_array, compact_text, pack, take, take_compact_text, take_count,
@@ -30,7 +31,8 @@ REQUESTS = {
     "elect": "ElectLeaders",
     "unregister": "UnregisterBroker",
     "groups": "ListGroups. It omits a group that fails with 30, as Kafka does",
-    "members": "DescribeGroups",
+    "members": "DescribeGroups, ConsumerGroupDescribe, ShareGroupDescribe and StreamsGroupDescribe",
+    "share-offsets": "DescribeShareGroupOffsets",
     "commits": "OffsetFetch",
     "commit": "OffsetCommit",
     "remove-offsets": "OffsetDelete",
@@ -67,7 +69,7 @@ class Request:
         self.version = version
         self.body = body
         self.names = []
-        self._hit_by = set()  # the keys of faults
+        self._is_hit = {}  # by the key of each fault that has counted this request
         self.refresh()
 
     def refresh(self):
@@ -80,6 +82,8 @@ class Request:
     def begin(self, name, *details, subjects=(None,), is_logged=True):
         """Names the request, and lets the faults of that name hit it. A request can have several names."""
         self.names.append(name)
+        if self.cluster.leaps:
+            self.store.clock.follow(name, self.connection)
         if is_logged:
             self.log(name, *details)
         is_refused = all(self.error(subject) for subject in subjects)
@@ -113,6 +117,16 @@ class Request:
             self.store.blocked_threads[self.broker] += n_threads
             self._sleep(BLOCKED_SECONDS)
             self.store.blocked_threads[self.broker] -= n_threads
+            if not self.cluster.runs(self.broker):
+                raise Dropped
+
+    def wait_while(self, is_waiting, most_seconds=None):
+        """For a request that the broker passes on. is_waiting(cluster) gets each newer state."""
+        begun = time.monotonic()
+        while is_waiting(self.cluster):
+            if most_seconds is not None and time.monotonic() - begun >= most_seconds:
+                return
+            self._sleep(HOLD_SECONDS)
             if not self.cluster.runs(self.broker):
                 raise Dropped
 
@@ -157,17 +171,17 @@ class Request:
         return fault.fail if fault else otherwise
 
     def _faults(self, names):
-        """Returns the faults that hit this request, and counts each hit once."""
-        hits = self.store.fault_hits
+        """Returns the faults that hit this request, and counts the request once for each."""
+        counts = self.store.fault_counts
         faults = {}
         for key, fault in self.cluster.faults.items():
             if fault.request not in names or fault.broker not in (None, self.broker):
                 continue
-            has_hits_left = fault.times is None or hits[key] < fault.times
-            if key not in self._hit_by and has_hits_left:
-                self._hit_by.add(key)
-                hits[key] += 1
-            if key in self._hit_by:
+            if key not in self._is_hit:
+                n_hits = counts[key] - fault.after
+                self._is_hit[key] = n_hits >= 0 and (fault.times is None or n_hits < fault.times)
+                counts[key] += 1
+            if self._is_hit[key]:
                 faults[key] = fault
         return faults
 

@@ -9,6 +9,7 @@ from typing import get_args, get_origin
 FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_FILE, FROM_DEFAULT = 1, 2, 3, 4, 5
 HIDDEN = "<hidden>"  # a sensitive value, which the brokers send as null
 OFFSETS_TOPIC = "__consumer_offsets"
+SHARE_STATE_TOPIC = "__share_group_state"
 
 # The oldest and the newest version that the brokers offer. They can only answer the newest.
 APIS = {"versions": [0, 3], "metadata": [0, 10], "dirs": [0, 1], "configs": [0, 1], "alter-configs": [0, 0],
@@ -19,6 +20,11 @@ APIS = {"versions": [0, 3], "metadata": [0, 10], "dirs": [0, 1], "configs": [0, 
         "quorum": [0, 1], "cluster": [0, 2], "unregister": [0, 0], "eligible": [0, 0]}
 ACL_OPERATIONS = {"delete": 6, "alter": 7, "describe": 8, "alter-configs": 11}
 KRAFT_APIS = ("quorum", "cluster", "unregister", "eligible")
+# What the brokers also offer with `groups_as_in`.
+GROUP_APIS = {"4.1": {"groups": [0, 5], "consumer-members": [0, 1], "share-members": [1, 1],
+                      "share-offsets": [0, 0]}}
+GROUP_APIS["4.2"] = GROUP_APIS["4.1"] | {"streams-members": [0, 0], "share-offsets": [0, 1]}
+GROUP_TYPES = ("classic", "consumer", "share", "streams")
 
 
 def default(value):
@@ -127,11 +133,15 @@ class Member:
 
 @dataclass(frozen=True)
 class Group:
-    offsets: dict[str, dict[int, int]] = default({})  # by topic and partition
+    # By topic and partition. A share group has acknowledged all records before its offset.
+    offsets: dict[str, dict[int, int]] = default({})
     members: dict[str, Member] = default({})
     coordinator: int = None  # default: the leader of __consumer_offsets-0, or else the controller
     listed: bool = True  # in ListGroups
-    protocol: str = "consumer"
+    protocol: str = "consumer"  # of a classic group
+    type: str = "classic"  # the other GROUP_TYPES need `groups_as_in`
+    last_batch: int = 0  # a share group's start offset trails its offset by so many records
+    reconciles: bool = False  # the members of a consumer or streams group never reach the group's epoch
 
 
 @dataclass(frozen=True)
@@ -184,6 +194,7 @@ class Fault:
     request: str = "any"  # see REQUESTS in request.py
     broker: int = None  # default: all
     executed: bool = False  # the request is executed first, so delay, hold and drop only hit its answer
+    after: int = 0  # it lets so many requests pass first
     times: int = None  # it only hits so many requests
 
     fail: int = None  # Kafka's error code. Nothing is executed, even with the code 0
@@ -203,6 +214,7 @@ class Cluster:
     names_controller: bool = True  # in Metadata
     controller_hangs: bool = False  # all caches are frozen, and the requests for the controller wait
     link: Link = Link()
+    leaps: bool = False  # time passes in leaps; see clock.py, and `leaping_clocks` in lib.sh
     brokers: dict[int, Broker] = default({})
     topics: dict[str, Topic] = default({})
     groups: dict[str, Group] = default({})
@@ -210,6 +222,10 @@ class Cluster:
     faults: dict[str, Fault] = default({})
 
     apis: dict[str, list] = default(APIS)  # those of KRAFT_APIS are offered only with `kraft`
+    groups_as_in: str = None  # a Kafka version of GROUP_APIS (default: only classic groups)
+    # While a share group's state is offline, its coordinator retries. With this, it gives up after so many
+    # seconds, and reports the offset -1 without an error.
+    share_retry_seconds: float = None
     quorum: Quorum = Quorum()
     settings: dict[str, Setting] = default({"min.insync.replicas": Setting("1")})  # of each broker
     broker_defaults: dict[str, Setting] = default({})  # the dynamic defaults of the cluster

@@ -8,6 +8,7 @@ order, and on top the words.
     FOLDER/state         the words of the preset. The test replaces them as a whole
     FOLDER/unregistered  the unregistered brokers. The test removes the file to register them again
     FOLDER/requests      a line for each request: "BROKER REQUEST [DETAIL...]"
+    FOLDER/leap          a symbolic link to the seconds of all leaps, for tests/tools/jitter.c
 """
 import collections
 import json
@@ -15,8 +16,10 @@ import threading
 import time
 
 from .caches import Caches
+from .clock import Clock
+from .epochs import Epochs
 from .request import REQUESTS
-from .state import BadState, merge
+from .state import GROUP_APIS, GROUP_TYPES, BadState, merge
 
 TICK_SECONDS = 0.5
 
@@ -30,10 +33,12 @@ class Store:
         self.started = time.monotonic()
         self.n_requests = 0
         self.n_changes = 0
-        self.fault_hits = collections.Counter()
+        self.fault_counts = collections.Counter()  # the requests that match each fault
         self.quota_ends = {}  # by broker
         self.applied = 100  # the offset in the metadata log
         self.caches = Caches()
+        self.epochs = Epochs()
+        self.clock = Clock(folder)
         self.blocked_threads = collections.Counter()  # by broker
 
         self._words = words
@@ -88,6 +93,8 @@ class Store:
             for broker in unregistered:
                 cluster = merge(cluster, {"brokers": {broker: {"registered": False}}})
             check_faults(cluster)
+            check_groups(cluster)
+            self.epochs.follow(cluster)
             self._cluster = cluster
             self._views = {}
             self._records = records_of(cluster)
@@ -105,7 +112,7 @@ class Store:
     def _write_records(self):
         """Follows the state as the metadata log would."""
         quorum = self._cluster.quorum
-        n_ticks = int((time.monotonic() - self._ticked) / TICK_SECONDS)
+        n_ticks = int((time.monotonic() + self.clock.leaped - self._ticked) / TICK_SECONDS)
         self._ticked += n_ticks * TICK_SECONDS
         if not quorum.writes or self._cluster.controller_hangs:
             return
@@ -132,3 +139,13 @@ def check_faults(cluster):
     for fault in cluster.faults.values():
         if fault.request not in REQUESTS:
             raise BadState(f"No request has the name {fault.request}. See tests/peer/scripted/request.py.")
+
+
+def check_groups(cluster):
+    if cluster.groups_as_in not in (None, *GROUP_APIS):
+        raise BadState(f"groups_as_in must be one of {', '.join(GROUP_APIS)}.")
+    for name, group in cluster.groups.items():
+        if group.type not in GROUP_TYPES:
+            raise BadState(f"The type of group {name} must be one of {', '.join(GROUP_TYPES)}.")
+        if group.type != "classic" and not cluster.groups_as_in:
+            raise BadState(f"Group {name} isn't classic, so the cluster needs groups_as_in.")
