@@ -106,6 +106,17 @@ static void add_group(
 		finding->text = arena_printf(job->ar, "%s, ...", finding->text);
 }
 
+/* No further sample would give this share group a state. NULL: that isn't known. */
+static const char *why_without_lag(const struct batch_job *job, const struct consumer_group *gr)
+{
+	const struct group_partition *pa = share_without_lag(gr);
+
+	if (!pa || !pa->has_share_state || gr->state != GROUP_UNKNOWN)
+		return NULL;
+	return arena_printf(
+		job->ar, "Kafka reports no lag for %s %d", pa->log->topic, pa->log->partition);
+}
+
 /* `why`: the reason for which groups may be missing, or NULL. */
 static void explain_unknown(
 	struct status_answer *answer, const struct batch_job *job, const char *why)
@@ -149,17 +160,21 @@ void status_add_groups(struct status_answer *answer, const struct batch_job *job
 	const char *why = tr->n_rounds > 0 ? batch_groups_gap(job) : "the groups were not read";
 	struct health_finding *of = answer->report.of;
 	const struct consumer_group *gr;
+	const char *no_lag = NULL;
 	size_t n_judged = 0;
 
 	answer->groups = arena_alloc(job->ar, (tr->n_groups + 1) * sizeof(gr));
 	for (size_t at = 0; (gr = batch_next_group(job, &at));) {
 		answer->groups[answer->n_groups++] = gr;
 		why = why ? why : gr->failure;
+		no_lag = no_lag ? no_lag : why_without_lag(job, gr);
 		if (group_keeps_no_offsets(tr, gr))
 			continue;
 		add_group(&answer->report, job, gr);
 		n_judged++;
 	}
+	if (!why && of[HEALTH_GROUP_UNKNOWN].count > 0)
+		why = no_lag;
 	explain_unknown(answer, job, why);
 	add_skipped(answer, job, n_judged);
 	for (enum health_kind kind = HEALTH_GROUP_LOSING_DATA; kind < HEALTH_GROUP_UNKNOWN; kind++)

@@ -148,7 +148,7 @@ struct consumer_group {
 	int32_t sampled_epoch;
 	struct group_sample behind_from;
 	struct since empty_since;
-	wall_ms orphaned;     /* since then its coordinator is down; {0}: it isn't */
+	wall_ms orphaned;     /* since then an outage hides its offsets; {0}: none does */
 	bool is_between_runs; /* of a job that runs regularly */
 	struct commit_gaps gaps;
 };

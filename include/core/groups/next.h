@@ -53,6 +53,14 @@ int64_t reader_position(const struct group_partition *pa, int64_t end);
 /* Why that is NEXT_UNFETCHED, as a phrase. */
 const char *why_unfetched(
 	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation);
+/*
+ * Kafka reports no lag for this partition of a share group, and records may follow its start
+ * offset. Kafka 4.1 never reports a lag. The offset is also missing before the first
+ * acknowledgement, and while the coordinator can't read the group's state.
+ */
+bool share_may_have_lag(const struct group_partition *pa);
+/* The first such partition, if this is a share group. */
+const struct group_partition *share_without_lag(const struct consumer_group *gr);
 /* What the search has found for this isolation level, or how it has failed. */
 enum found_kind search_outcome(const struct record_search *search, enum isolation isolation);
 /* As a phrase. NULL: the kind is a result. */

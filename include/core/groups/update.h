@@ -24,6 +24,12 @@ enum group_blocker blocker_of(const struct cluster *cl, const struct consumer_gr
 bool group_lacks_share_state(const struct cluster *cl, const struct consumer_group *gr);
 /* The same, or the group's partition of OFFSETS_TOPIC is offline. */
 bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr);
+/*
+ * An offline partition of a share group, or NULL. From Kafka 4.2 on, the coordinator needs each
+ * leader for the lag, so it reports an error in place of that partition's offset.
+ */
+const struct partition_log *share_offline_log(
+	const struct cluster *cl, const struct consumer_group *gr);
 
 /* groups.c */
 int group_partition_cmp(const void *a, const void *b);

@@ -6,6 +6,7 @@
 #include "base/array.h"
 #include "batch/groups.h"
 #include "core/cluster/disks.h"
+#include "core/groups/next.h"
 #include "view/groups/group_text.h"
 
 enum { CELL_COLUMNS = 60 }; /* a longer name widens only its own row */
@@ -160,8 +161,10 @@ static size_t add_groups(struct batch_job *job)
 	qsort(sorted, n, size, worst_first);
 	for (size_t i = 0; i < n; i++) {
 		bool has_offsets = sorted[i]->is_current && sorted[i]->n_parts > 0;
+		bool lacks_all_lags = sorted[i]->sum.n_unknown == sorted[i]->sum.n &&
+			share_without_lag(sorted[i]);
 
-		n_unknown += has_offsets && sorted[i]->state == GROUP_UNKNOWN;
+		n_unknown += has_offsets && !lacks_all_lags && sorted[i]->state == GROUP_UNKNOWN;
 		add_rows(job, sorted[i]);
 	}
 	mem_free(&sorted);

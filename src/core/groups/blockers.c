@@ -60,6 +60,25 @@ bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_gro
 		group_lacks_share_state(cl, gr);
 }
 
+static bool is_offline_for_share(const struct consumer_group *gr, const struct group_partition *pa,
+	const struct partition *pt)
+{
+	return gr->type == GROUP_SHARE && !pa->is_left && has_flag(pt, PT_OFFLINE | PT_NO_LEADER);
+}
+
+const struct partition_log *share_offline_log(
+	const struct cluster *cl, const struct consumer_group *gr)
+{
+	for (size_t i = 0; gr->type == GROUP_SHARE && i < gr->n_parts; i++) {
+		const struct partition_log *log = gr->parts[i].log;
+		const struct partition *pt = cluster_partition_find(cl, log->topic, log->partition);
+
+		if (is_offline_for_share(gr, &gr->parts[i], pt))
+			return log;
+	}
+	return NULL;
+}
+
 /* Without a fetch, one offset before the transaction counts as the marker of an earlier one. */
 static bool awaits_transaction(const struct group_partition *pa)
 {
@@ -167,12 +186,14 @@ bool group_awaits_broker(const struct cluster *cl, const struct consumer_group *
 	for (size_t i = 0; gr->type == GROUP_SHARE && i < gr->n_parts; i++)
 		if (misses_replica(share_state_of(cl, gr, gr->parts[i].log), broker))
 			return true;
-	for (size_t i = 0; gr->is_current && i < gr->n_parts; i++) {
-		const struct partition_log *log = gr->parts[i].log;
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		const struct group_partition *pa = &gr->parts[i];
+		const struct partition *pt =
+			cluster_partition_find(cl, pa->log->topic, pa->log->partition);
+		bool is_blocked =
+			gr->is_current ? pa->is_blocked : is_offline_for_share(gr, pa, pt);
 
-		if (gr->parts[i].is_blocked &&
-			misses_replica(
-				cluster_partition_find(cl, log->topic, log->partition), broker))
+		if (is_blocked && misses_replica(pt, broker))
 			return true;
 	}
 	return false;

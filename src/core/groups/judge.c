@@ -130,15 +130,18 @@ dur_ms partition_patience(const struct consumer_group *gr, const struct group_pa
 
 static bool is_unreadable(const struct group_partition *pa)
 {
-	if (pa->offset >= 0)
+	if (pa->offset >= 0 || pa->has_share_state)
 		return pa->lag < 0;
 	return pa->log->range.start < 0 || pa->log->range.end < 0;
 }
 
-/* A leader that doesn't answer ends no alarm. */
+/* A leader that doesn't answer ends no alarm. Nor does a share state that Kafka can't read. */
 static bool stays_stuck(const struct group_partition *pa)
 {
-	return pa->is_stuck && is_unreadable(pa) && !pa->is_left && pa->offset == pa->sampled;
+	bool lacks_state = pa->has_share_state && pa->offset < 0;
+	bool has_moved = pa->offset != pa->sampled && !lacks_state;
+
+	return pa->is_stuck && is_unreadable(pa) && !pa->is_left && !has_moved;
 }
 
 static void restart_wait(struct group_partition *pa, wall_ms now)
@@ -378,7 +381,7 @@ void judge_interrupt(const struct cluster *cl, struct consumer_group *gr, wall_m
 	for (size_t i = 0; i < gr->n_parts; i++)
 		if (!gr->parts[i].is_stuck && gr->state != GROUP_STOPPED)
 			gr->parts[i].sampled_end = -1;
-	if (!group_lacks_coordinator(cl, gr)) {
+	if (!group_lacks_coordinator(cl, gr) && !share_offline_log(cl, gr)) {
 		gr->orphaned = (wall_ms){ 0 };
 		return;
 	}
@@ -602,8 +605,12 @@ static bool looks_healthy(const struct consumer_group *gr)
 			return false;
 		if (pa->is_unassigned && waited < partition_patience(gr, pa))
 			continue;
-		if (!has_known && !pa->is_left && (range->end < 0 || range->end > range->start))
-			return gr->type == GROUP_SHARE;
+		bool may_have_lag = gr->type == GROUP_SHARE
+			? share_may_have_lag(pa)
+			: !pa->is_left && (range->end < 0 || range->end > range->start);
+
+		if (!has_known && may_have_lag)
+			return false;
 		if (pa->has_unread && waited > 0 &&
 			(group_interval(gr) == 0 || !pa->moved.ms ||
 				waited > group_interval(gr) + APART_MS))
@@ -656,8 +663,10 @@ static enum know backlog_of(const struct consumer_group *gr)
 {
 	enum know backlog = KNOW_ABSENT;
 
+	if (gr->type == GROUP_SHARE && gr->sum.lag > 0)
+		return KNOW_PRESENT;
 	if (gr->type == GROUP_SHARE)
-		return gr->sum.lag > 0 ? KNOW_PRESENT : KNOW_ABSENT;
+		return share_without_lag(gr) ? KNOW_UNKNOWN : KNOW_ABSENT;
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		enum next_kind kind = group_next_read(&gr->parts[i], READ_COMMITTED).kind;
 

@@ -98,6 +98,23 @@ int64_t reader_position(const struct group_partition *pa, int64_t end)
 	return larger(pa->incoming, end - pa->reported_lag);
 }
 
+bool share_may_have_lag(const struct group_partition *pa)
+{
+	const struct log_range *range = &pa->log->range;
+
+	if (pa->lag >= 0 || pa->is_left)
+		return false;
+	return range->end < 0 || range->end > (pa->offset >= 0 ? pa->offset : range->start);
+}
+
+const struct group_partition *share_without_lag(const struct consumer_group *gr)
+{
+	for (size_t i = 0; gr->type == GROUP_SHARE && i < gr->n_parts; i++)
+		if (share_may_have_lag(&gr->parts[i]))
+			return &gr->parts[i];
+	return NULL;
+}
+
 struct next_read group_next_read(const struct group_partition *pa, enum isolation isolation)
 {
 	return next_read_of(pa->position, pa->log->range, &pa->search, isolation);

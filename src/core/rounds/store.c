@@ -82,6 +82,8 @@ static const char *error_text(int16_t error, char out[ERR_TEXT_MAX])
 		return "the coordinator isn't available";
 	case ERROR_NOT_COORDINATOR:
 		return "the coordinator is moving";
+	case ERROR_NO_LEADER:
+		return "one of its partitions has no leader";
 	case ERROR_GROUP_FORBIDDEN:
 		return "no permission: this login needs DESCRIBE on the group";
 	case ERROR_CLUSTER_FORBIDDEN:
@@ -311,6 +313,13 @@ static const char *failure_of(
 	}
 	if (group_lacks_share_state(cl, gr))
 		return SHARE_STATE_TOPIC " is offline";
+	const struct partition_log *offline = share_offline_log(cl, gr);
+
+	if (offline && gr->described == cl->traffic->round) {
+		str_printf(
+			out, ERR_TEXT_MAX, "%s %d: no leader", offline->topic, offline->partition);
+		return out;
+	}
 	if (gr->error != 0)
 		return error_text(gr->error, out);
 	if (gr->type == GROUP_SHARE && br && br->share_failure)

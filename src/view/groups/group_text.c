@@ -169,7 +169,13 @@ static bool is_beyond_end(const struct group_partition *pa)
 
 static bool lacks_offset(const struct group_partition *pa)
 {
-	return pa->offset < 0 && pa->lag != 0 && !pa->is_unassigned && !pa->is_stuck;
+	return pa->offset < 0 && pa->lag != 0 && !pa->is_unassigned && !pa->is_stuck &&
+		!pa->has_share_state;
+}
+
+static bool lacks_share_lag(const struct group_partition *pa)
+{
+	return pa->has_share_state && share_may_have_lag(pa) && pa->log->range.end >= 0;
 }
 
 static bool is_left(const struct group_partition *pa)
@@ -287,6 +293,8 @@ static void explain_stuck(struct explaining *ex)
 	else if (stuck.n > 1)
 		say(ex, "%s make no progress%s", stuck.names,
 			blames_application ? ", probably because of the application" : "");
+	else if (stuck.first->offset < 0 && stuck.first->has_share_state)
+		say(ex, "%s makes no progress", stuck.names);
 	else if (stuck.first->offset < 0)
 		say(ex, "%s gets records, but has no commit", stuck.names);
 	else
@@ -412,6 +420,8 @@ const char *group_why(const struct cluster *cl, const struct consumer_group *gr,
 		say(&ex, "offset beyond the end of %s", found.names);
 	if ((found = find(&ex, lacks_offset)).n > 0)
 		say(&ex, "no commit yet on %s", found.names);
+	if ((found = find(&ex, lacks_share_lag)).n > 0)
+		say(&ex, "Kafka reports no lag for %s", found.names);
 	if ((found = find(&ex, passes_aborted)).n > 0)
 		say(&ex, "aborted records come next in %s, which only read_uncommitted gets",
 			found.names);

@@ -639,9 +639,17 @@ static void without_its_lag_the_loss_of_a_share_group_is_unknown(void **unused)
 	acknowledge_one_batch();
 	fl->start[0] = 300;
 	flow_watch(fl, 30);
-	assert_false(billing->seen & BIT(LOSING_DATA));
+	assert_int_equal(billing->seen, BIT(UNKNOWN));
 	assert_int_equal(judged()->parts[0].lost, -1);
 	assert_int_equal(judged()->sum.behind, -1);
+}
+
+static void without_its_lag_a_share_group_that_stands_still_is_never_ok(void **unused)
+{
+	billing->type = "share";
+	billing->hides_share_lag = true;
+	billing->stuck = 1;
+	assert_keeps(GROUP_UNKNOWN, 300);
 }
 
 static void an_offline_partition_blocks_its_group_without_another_sample(void **unused)
@@ -722,6 +730,7 @@ UNIT_MAIN()
 		TEST(a_share_group_is_as_far_behind_as_its_lag_says),
 		TEST(a_share_group_that_retention_overtakes_loses_data),
 		TEST(without_its_lag_the_loss_of_a_share_group_is_unknown),
+		TEST(without_its_lag_a_share_group_that_stands_still_is_never_ok),
 		TEST(an_offline_partition_blocks_its_group_without_another_sample),
 		TEST(a_dead_coordinator_blocks_its_group_without_another_sample),
 		TEST(an_offline_partition_blocks_no_stopped_group),
