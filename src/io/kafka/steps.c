@@ -210,6 +210,22 @@ static dur_ms patience(const struct kclient *kc)
 	return kc->opt.patience_ms > 0 ? kclient_patience(kc) : kc->times.silent;
 }
 
+/*
+ * The whole round waits for a request that the broker has passed on, so a longer --timeout doesn't
+ * extend that wait. Otherwise a deletion's check would run out of time for all other groups.
+ */
+static dur_ms lane_patience(const struct kclient *kc, const struct step_lane *lane)
+{
+	enum { SLOW_LINK_TIMES = 3 };
+	const struct klink *ln = klink_find(kc, lane->broker);
+	bool is_passed_on = read_of_step(lane->answered->kind)->type->is_passed_on;
+
+	if (!is_passed_on || !ln || !remote_is_ready(ln) || kconn_is_hearing(ln->remote.conn))
+		return patience(kc);
+	return dur_sooner(
+		patience(kc), dur_longer(kc->times.silent, ln->latency * SLOW_LINK_TIMES));
+}
+
 /* Only a bootstrap server could have named the broker. */
 static const char *why_no_link(const struct kclient *kc)
 {
@@ -239,7 +255,7 @@ static bool may_send(const struct kclient *kc, const struct step_lane *lane)
 
 static bool is_late(const struct kclient *kc, const struct step_lane *lane)
 {
-	return mono_since(kc->now, lane->heard) >= patience(kc);
+	return mono_since(kc->now, lane->heard) >= lane_patience(kc, lane);
 }
 
 static bool is_past_deadline(const struct kclient *kc)
@@ -261,7 +277,7 @@ static void follow_remote(struct kclient *kc, struct step_lane *lane, struct kli
 
 		withdraw(kc, lane);
 		skip_kind(kc, lane,
-			is_passed_on ? "no answer from the coordinator of its state"
+			is_passed_on ? "its coordinator is waiting for another broker"
 				     : "a search by time has no answer");
 	}
 }
@@ -318,7 +334,10 @@ void steps_watch(struct kclient *kc)
 {
 	if (kc->step && kc->step->deadline.ms != 0)
 		kclient_wake_at(kc, kc->step->deadline);
-	for (size_t i = 0; i < kc->n_lanes; i++)
-		if (kc->lanes[i].answered < kc->lanes[i].end)
-			kclient_wake_at(kc, (mono_ms){ kc->lanes[i].heard.ms + patience(kc) });
+	for (size_t i = 0; i < kc->n_lanes; i++) {
+		const struct step_lane *lane = &kc->lanes[i];
+
+		if (lane->answered < lane->end)
+			kclient_wake_at(kc, (mono_ms){ lane->heard.ms + lane_patience(kc, lane) });
+	}
 }

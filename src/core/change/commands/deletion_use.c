@@ -135,8 +135,10 @@ static void check_readers(struct check *ck, struct deletion_use *use, const stru
 	/* The list is sorted backwards. */
 	for (const struct topic_reader *at = map_find(use->readers, tp->name); at; at = at->next) {
 		const struct consumer_group *gr = at->group;
+		/* Its members can be known although its offsets aren't. */
+		bool knows_members = gr->is_current || gr->described == gr->listed;
 
-		if (!gr->is_current || !group_is_running(gr) || !group_is_reader(gr, tp->name))
+		if (!knows_members || !group_is_running(gr) || !group_is_reader(gr, tp->name))
 			continue;
 		first = gr->name;
 		n++;
