@@ -298,7 +298,8 @@ struct cluster {
 	char *metadata_why;          /* unreadable: why */
 	struct fact metadata_fact;   /* of the last answer to Metadata for all topics */
 	mono_ms outdated_at;         /* a later request for some topics found other brokers; {0}: none did */
-	mono_ms doubt_ended_at;      /* a listed broker answers again, or a standstill has ended (rule V5) */
+	mono_ms doubt_ended_at;      /* the last doubt about the source has ended (rule V5) */
+	struct confirmation confirmation; /* of that Metadata, by other brokers */
 	int32_t metadata_from;       /* who gave it */
 	int32_t metadata_controller; /* whom it names as controller; BROKER_NONE none or unknown */
 	uint16_t controller_polls;   /* answers in a row that named another than /controller */
@@ -333,7 +334,6 @@ struct cluster {
 	struct transitions transitions;
 	size_t n_sized;              /* the sum of topic.n_sized */
 	size_t n_configs_refused;    /* topics whose config a broker has refused */
-	struct confirmation confirmation;
 };
 
 /*

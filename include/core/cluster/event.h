@@ -215,6 +215,8 @@ struct event {
 	mono_ms seen;
 	wall_ms seen_wall;
 	mono_ms quiet_since; /* EV_APPLIED: the log has had only ticks since then; {0}: unknown */
+	mono_ms reached;     /* EV_APPLIED: a broker had reported this offset by then; {0}: unknown */
+	struct confirmation confirmation; /* in each event of the kafka thread */
 	int32_t id;          /* broker or partition, -1 when none */
 	char *name;          /* topic or entity, NULL when none */
 	char *why;           /* when unreadable */
@@ -252,8 +254,6 @@ struct event {
 	} u;
 	struct event_raw *raw;
 	struct event *next;  /* link of whoever holds it */
-	mono_ms reached;     /* EV_APPLIED: a broker had reported this offset by then; {0}: unknown */
-	struct confirmation confirmation; /* of each event from the brokers */
 };
 
 /* Empties it. */
