@@ -1,0 +1,11 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# Simulations that show an open fault of kafops. Remove a seed when it passes.
+
+# shellcheck source=../../lib/harness.sh
+. "$(dirname "$0")/../../lib/harness.sh"
+
+# An old list of throttled replicas makes a lasting rate look like the throttle of another tool's move.
+ok 'seed 2716652 still leaves an earlier rate unrestored' \
+    grep -q 'FAILED restored: follower' <("$top_builddir/tests/sim/runs/simruns" seed 2716652)
+done_testing
