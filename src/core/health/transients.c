@@ -100,10 +100,14 @@ bool moves_may_count_as_under(const struct cluster *cl)
 
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		has_lagging_follower |= cl->brokers[i]->up && cl->brokers[i]->under_followers > 0;
-	if (!has_lagging_follower || !behaviour_of(cl)->is_polled)
+	if (!behaviour_of(cl)->is_polled || topic_count(&cl->totals, PT_UNDER) == 0)
 		return false;
-	if (cl->reassigning_asked.ms < cl->short_topic_at.ms ||
-		cl->metadata_fact.seen.ms == cl->short_topic_at.ms)
+	/* A move can also add a replica on a broker that is down by now. */
+	if (cl->reassigning_asked.ms < cl->short_topic_at.ms)
+		return true;
+	if (!has_lagging_follower)
+		return false;
+	if (cl->metadata_fact.seen.ms == cl->short_topic_at.ms)
 		return true;
 	if (cluster_shows_moves(cl))
 		return may_show_ended_moves(cl);

@@ -358,7 +358,11 @@ static bool knows_successor(const struct schedule *sched, const struct polled_br
 		return false;
 	if (br->outvoted.ms && !view_is_newer(&br->view, &source->view))
 		return false;
-	if (probe->n_not_controller > 0 && probe->not_controller == source->controller)
+	bool has_resigned =
+		probe->n_not_controller > 0 && probe->not_controller == source->controller;
+
+	/* An earlier answer may name a predecessor. */
+	if (has_resigned && br->compared.ms >= probe->not_controller_at.ms)
 		return true;
 	if (source->id != BROKER_NONE && !can_answer(target_find(sched, source->id)))
 		return true;
