@@ -13,6 +13,7 @@ ok '... and an election erases none' eval '! warns ERASE'
 ok '... but may leave lost records there' warns 'Remote storage may still hold'
 state tiered late-configs
 console_start --bootstrap-server "$address" --operate --view overview
+wait_text polled # a check from before the first whole reading would change
 wait_text 'Broker 1'
 keys : rescue Enter
 wait_text -E 'solo .*recreate'
