@@ -26,9 +26,12 @@ for seed in 10698 703312 22211 700955 702450 702870 704938 25293 28516 33458 384
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
 # These show open faults of kafops. Move a seed to the list above when it passes.
-for seed in 3101003 3101522 3500533; do
+for seed in 3101003 3101522 3500533 3801871 3802731 3803025 3804175 3806235 3806242 3807332 3807388 \
+    3808010 3808100 3810508 3814788; do
     ok "history $seed still fails, but with no wrong reassurance" \
-        grep -qE '^# history .*: (invented fault|no answer when healthy)' <(failures 1 "$seed")
+        grep -qE '^# history .*: (invented fault|no answer when healthy|load)' <(failures 1 "$seed")
 done
+# On KRaft, the source is cut off, and the query of its offset waits behind other slow requests.
+ok 'history 3813303 still has a wrong reassurance' grep -q 'wrong reassurance' <(failures 1 3813303)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing
