@@ -12,6 +12,14 @@
 enum { PROBE_REST_LEAST_MS = 60 * 1000, PROBE_REST_MOST_MS = 5 * 60 * 1000 };
 enum { OPEN_PROBE_MS = 2 * PROBE_REST_MOST_MS };
 
+/* The open probe at a broker that Metadata no longer names as the controller. */
+struct parked_probe {
+	struct kconn *conn; /* NULL: none */
+	int32_t broker;
+	bool is_reused;
+	struct read_call call;
+};
+
 struct forwarded {
 	struct kclient *kc;
 	struct kconn *conn; /* NULL: none */
@@ -27,6 +35,7 @@ struct forwarded {
 	uint64_t progress;   /* changes while the controller works */
 	mono_ms progressed;  /* when kafops saw that */
 	mono_ms watched;     /* `progress` shows all that happened before this time */
+	struct parked_probe parked;
 };
 
 struct forwarded *forwarded_new(struct kclient *kc)
@@ -41,6 +50,7 @@ struct forwarded *forwarded_new(struct kclient *kc)
 void forwarded_free(struct forwarded **pp)
 {
 	kconn_free(&(*pp)->conn);
+	kconn_free(&(*pp)->parked.conn);
 	call_queue_fini(&(*pp)->due);
 	call_queue_fini(&(*pp)->sent);
 	mem_free(pp);
@@ -340,7 +350,35 @@ static mono_ms hangs_at(const struct forwarded *fw)
 	return (mono_ms){ mono_latest(fw->waits_since, fw->progressed).ms + limit };
 }
 
-/* Rule H10. If another broker is elected, forwarded_send leaves the probe. */
+/* Rule H3. An old cache can name a former controller for a moment, so the probe is kept. */
+static void change_controller(struct forwarded *fw, int32_t broker)
+{
+	struct parked_probe last = fw->parked;
+	bool returns = last.conn && last.broker == broker;
+
+	if (returns || fw->sent.n > 0)
+		fw->parked = (struct parked_probe){ 0 };
+	if (fw->sent.n > 0) {
+		fw->parked = (struct parked_probe){ .conn = fw->conn,
+			.broker = fw->broker,
+			.is_reused = fw->is_reused,
+			.call = call_queue_pop(&fw->sent) };
+		fw->parked.call.caller = NULL;
+		fw->conn = NULL;
+		if (!returns)
+			kconn_free(&last.conn);
+	}
+	kconn_free(&fw->conn);
+	fw->due.n = 0; /* the schedule has given up these calls */
+	fw->broker = broker;
+	if (!returns)
+		return;
+	fw->conn = last.conn;
+	fw->is_reused = last.is_reused;
+	call_queue_push(&fw->sent, &last.call);
+}
+
+/* Rule H10. */
 static void repeat_dropped_probe(struct forwarded *fw)
 {
 	const struct needs *needs = &fw->kc->needs;
@@ -350,6 +388,8 @@ static void repeat_dropped_probe(struct forwarded *fw)
 
 	if (needs->has_controller)
 		fw->term = needs->controller_term;
+	if (mono_since(fw->kc->now, fw->parked.call.sent) >= PROBE_REST_LEAST_MS)
+		kconn_free(&fw->parked.conn);
 	if (fw->kc->is_kraft || fw->sent.n == 0)
 		return;
 	if (is_elected_again) {
@@ -377,12 +417,8 @@ static void judge_controller(struct forwarded *fw)
 
 void forwarded_send(struct forwarded *fw, const struct read_call *call)
 {
-	/* The schedule has given up the calls to the previous controller. */
-	if (!fw->kc->is_kraft && call->broker != fw->broker) {
-		kconn_free(&fw->conn);
-		fw->due.n = fw->sent.n = 0;
-		fw->broker = call->broker;
-	}
+	if (!fw->kc->is_kraft && call->broker != fw->broker)
+		change_controller(fw, call->broker);
 	if (fw->due.n + fw->sent.n == 0)
 		fw->n_retries = 0;
 	if (!awaits_probe(fw))
