@@ -263,12 +263,23 @@ static void say_waiting(struct batch_job *job)
 	arena_clear(job->ar);
 }
 
+/* On a slow link, the first reading has used much of the default limit, so that counts again. */
+static mono_ms deadline_of(const struct batch_job *job)
+{
+	const struct options *opt = job->opt;
+
+	if (opt->wait)
+		return batch_deadline_of_for(job, job->begun);
+	mono_ms from = opt->value[OPT_TIMEOUT] ? job->begun : job->mono;
+
+	return (mono_ms){ from.ms + opt->timeout };
+}
+
 static void await_verdict(struct batch_job *job)
 {
 	const struct options *opt = job->opt;
 	const struct whatif *wi = &job->stop->wi;
-	mono_ms deadline = opt->wait ? batch_deadline_of_for(job, job->begun)
-				     : (mono_ms){ job->begun.ms + opt->timeout };
+	mono_ms deadline = deadline_of(job);
 	bool has_said = opt->output == OUTPUT_JSON;
 
 	for (ask_again(job); is_reading(job) || (opt->wait && may_become_safe(wi));
