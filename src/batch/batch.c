@@ -528,7 +528,7 @@ static bool finish_reading(struct answer *an, struct readings *rs, const struct 
 			job->begun = rs->last_begun; /* the default time limit counts again */
 	}
 	asking_wait(&an->asking, job);
-	if (an->command->is_plugin && transients_hide_fault(before, job->cl))
+	if (an->command->is_plugin && !rs->found.has_ended_move && transients_hide_fault(before, job->cl))
 		return false;
 	if (controller_may_be_busy(before) && controller_progress(job->cl) == controller_progress(before))
 		return false;

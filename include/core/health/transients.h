@@ -12,9 +12,11 @@ enum { TRANSIENT_MS = 700 }; /* from the Metadata of one reading to the next rea
 
 /* Of the last reading. {0} is empty. */
 struct transients {
-	struct map *partitions;
-	uint64_t progress; /* see controller_progress */
+	struct map *partitions; /* with a fault */
+	struct map *moves;      /* the partitions in the list of moves */
+	uint64_t progress;      /* see controller_progress */
 	size_t n_unlisted_moves;
+	bool has_ended_move; /* between Metadata and the list, so that it looks like a fault */
 	bool lacks_controller;
 	const char *suspected; /* the name of a problem, or NULL */
 };

@@ -7,6 +7,7 @@
 #include "core/problems/problems.h"
 
 enum { OLD_MS = 60000 }; /* long enough for clocks that differ */
+enum { KEY_MAX = ZNODE_NAME_MAX + UNITS_TEXT_MAX };
 
 static char in_set; /* only its address is used */
 
@@ -51,14 +52,6 @@ static int shortest_list(const struct topic *tp)
 	return shortest;
 }
 
-static bool misses_live_replica(const struct cluster *cl, const struct partition *pt)
-{
-	for (size_t i = 0; i < pt->n_replicas; i++)
-		if (health_replica(cl, pt, pt->ids[i]) == REPLICA_OUT_OF_SYNC)
-			return true;
-	return false;
-}
-
 /* A moving partition usually has more replicas than others of its topic. */
 static size_t count_unlisted_moves(const struct cluster *cl)
 {
@@ -72,7 +65,7 @@ static size_t count_unlisted_moves(const struct cluster *cl)
 		int usual = shortest_list(tp);
 
 		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
-			n += pt->n_replicas - pt->n_adding > usual && misses_live_replica(cl, pt);
+			n += (pt->flags & PT_UNDER) && pt->n_replicas - pt->n_adding > usual;
 	}
 	return n;
 }
@@ -81,14 +74,14 @@ static size_t count_unlisted_moves(const struct cluster *cl)
  * Rule G5. Until the caches have had time to follow the first list of moves, Metadata can show a
  * move that this list lacks. A command ends before that, however often it reads.
  */
-static bool may_show_ended_moves(const struct cluster *cl)
+static bool may_show_ended_moves(const struct cluster *cl, bool has_lagging_follower)
 {
 	bool is_unfinished = cl->asked_fact.know == KNOW_UNKNOWN;
 	bool is_early =
 		mono_since(cl->metadata_fact.seen, cl->asked_fact.seen) <= cluster_cache_delay(cl);
 
 	/* Rule G1 has had no time to repeat this reading. */
-	if (is_unfinished &&
+	if (is_unfinished && has_lagging_follower &&
 		mono_since(cl->reassigning_asked, cl->metadata_fact.seen) > CACHE_LAG_MS)
 		return true;
 	return (is_unfinished || is_early) && count_unlisted_moves(cl) > 0;
@@ -105,15 +98,19 @@ bool moves_may_count_as_under(const struct cluster *cl)
 	/* A move can also add a replica on a broker that is down by now. */
 	if (cl->reassigning_asked.ms < cl->short_topic_at.ms)
 		return true;
-	if (!has_lagging_follower)
-		return false;
-	if (cl->metadata_fact.seen.ms == cl->short_topic_at.ms)
+	if (has_lagging_follower && cl->metadata_fact.seen.ms == cl->short_topic_at.ms)
 		return true;
 	if (cluster_shows_moves(cl))
-		return may_show_ended_moves(cl);
+		return may_show_ended_moves(cl, has_lagging_follower);
 	if (cl->reassigning_asked.ms) /* the model holds new replicas back */
 		return false;
-	return cl->reassigning_fact.know == KNOW_UNKNOWN || cl->lacks_controller;
+	bool is_list_late = cl->reassigning_fact.know == KNOW_UNKNOWN;
+
+	if (is_list_late && cl->asked_fact.know == KNOW_UNKNOWN)
+		return true;
+	if (!is_list_late && !cl->lacks_controller)
+		return false;
+	return has_lagging_follower || count_unlisted_moves(cl) > 0;
 }
 
 /* During many moves, a broker's Metadata can be seconds behind the controller's list of moves. */
@@ -130,6 +127,35 @@ static bool has_faulty_partition(const struct topic_counts *counts)
 	return topic_count(counts, PT_UNDER) + topic_count(counts, PT_OFFLINE) > 0;
 }
 
+static void put_key(char key[KEY_MAX], const struct topic *tp, const struct partition *pt)
+{
+	str_printf(key, KEY_MAX, "%d %s", pt->id, tp->name);
+}
+
+/* Notes the listed moves. Returns how many of the last reading now look like a fault. */
+static size_t follow_moves(
+	struct transients *found, const struct transients *last, const struct cluster *cl)
+{
+	size_t n_ended = 0;
+
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+			char key[KEY_MAX];
+
+			if (!(pt->flags & (PT_MOVING | PT_UNDER)))
+				continue;
+			put_key(key, tp, pt);
+			if (pt->flags & PT_MOVING)
+				map_set(found->moves, key, &in_set);
+			else if (last->moves && map_find(last->moves, key))
+				n_ended++;
+		}
+	}
+	return n_ended;
+}
+
 /* False: the fault of a partition is certain. */
 static bool add_topic(struct transients *found, const struct transients *last,
 	const struct cluster *cl, const struct topic *tp, wall_ms now)
@@ -139,11 +165,11 @@ static bool add_topic(struct transients *found, const struct transients *last,
 	int usual = shortest_list(tp);
 
 	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
-		char key[ZNODE_NAME_MAX + UNITS_TEXT_MAX];
+		char key[KEY_MAX];
 
 		if (!(pt->flags & (PT_UNDER | PT_OFFLINE)))
 			continue;
-		str_printf(key, sizeof(key), "%d %s", pt->id, tp->name);
+		put_key(key, tp, pt);
 		bool is_repeated = last->partitions && map_find(last->partitions, key);
 		bool may_have_moved = !(pt->flags & (PT_OFFLINE | PT_MOVING)) &&
 			pt->n_isr >= usual && cache_may_lag(found, last, cl);
@@ -180,6 +206,7 @@ bool transients_need_reading(
 	if (cluster_has_failed_broker(cl))
 		return false;
 	struct transients found = { .partitions = map_new(),
+		.moves = map_new(),
 		.progress = controller_progress(cl),
 		.n_unlisted_moves = count_unlisted_moves(cl),
 		.lacks_controller = may_be_electing(cl),
@@ -192,18 +219,20 @@ bool transients_need_reading(
 	for (size_t i = 0; knows_faults && !is_certain && i < cl->n_topics; i++)
 		is_certain = !add_topic(&found, last, cl, cl->topics[i], now);
 	/* Rule G6. */
-	bool has_new_move = last->partitions && found.n_unlisted_moves > last->n_unlisted_moves;
+	found.has_ended_move = last->partitions && found.n_unlisted_moves > last->n_unlisted_moves;
+	found.has_ended_move |= follow_moves(&found, last, cl) > 0;
 
 	transients_fini(last);
 	*last = found;
 	if (is_certain)
-		return has_new_move;
+		return found.has_ended_move;
 	return found.lacks_controller || found.suspected || map_count(found.partitions) > 0;
 }
 
 void transients_fini(struct transients *last)
 {
 	map_free(&last->partitions, NULL);
+	map_free(&last->moves, NULL);
 }
 
 /* ---- a fault that has ended between two readings ---- */

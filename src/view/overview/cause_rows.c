@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "core/change/address_map.h"
 #include "core/deletion/deletion.h"
+#include "core/health/transients.h"
 #include "core/problems/inter_broker.h"
 #include "core/problems/problems.h"
 #include "core/rescue/offline.h"
@@ -82,9 +83,10 @@ static const char *hurt_text(
 {
 	static const char *const states[HURT_KINDS] = { "offline", "with an unusable leader",
 		"under min ISR", "under-replicated" };
-	const char *text =
-		arena_printf(wr->ar, "%s %s: %s", UNITS_COUNT((int64_t)hurt->n_partitions),
-			states[harm], name_text(wr, hurt->worst[0].name));
+	bool may_move = harm == HURT_UNDER && moves_may_count_as_under(wr->cl);
+	const char *text = arena_printf(wr->ar, "%s %s%s: %s",
+		UNITS_COUNT((int64_t)hurt->n_partitions), states[harm],
+		may_move ? " or moving" : "", name_text(wr, hurt->worst[0].name));
 	size_t n_left = hurt->n_topics - 1;
 
 	for (size_t i = 1; i < hurt->n_topics && i < HURT_NAMED; i++) {
