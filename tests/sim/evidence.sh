@@ -22,16 +22,9 @@ done < <(sed -nE 's/^\| ([A-Z][0-9]+) \|.*history ([0-9]+).*/\1 \2/p' "$top_srcd
 for seed in 10698 703312 22211 700955 702450 702870 704938 25293 28516 33458 38401 25855 1103862 1104281 \
     1204753 1206095 12489 22798 27649 36074 50128 50330 700087 701877 900498 1103489 1600882 1605420 \
     1605787 3100810 3202257 3301069 3303944 3402353 3403444 3403566 \
-    3504321 3601353 3602360; do
+    3504321 3601353 3602360 3101003 3101522 3500533 3801871 3802731 3803025 3804175 3806235 3806242 \
+    3807332 3807388 3808010 3808100 3810508 3813303 3814788 4004010; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
-# These show open faults of kafops. Move a seed to the list above when it passes.
-for seed in 3101003 3101522 3500533 3801871 3802731 3803025 3804175 3806235 3806242 3807332 3807388 \
-    3808010 3808100 3810508 3814788; do
-    ok "history $seed still fails, but with no wrong reassurance" \
-        grep -qE '^# history .*: (invented fault|no answer when healthy|load)' <(failures 1 "$seed")
-done
-# On KRaft, the source is cut off, and the query of its offset waits behind other slow requests.
-ok 'history 3813303 still has a wrong reassurance' grep -q 'wrong reassurance' <(failures 1 3813303)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

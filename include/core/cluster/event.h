@@ -216,6 +216,7 @@ struct event {
 	wall_ms seen_wall;
 	mono_ms quiet_since; /* EV_APPLIED: the log has had only ticks since then; {0}: unknown */
 	mono_ms reached;     /* EV_APPLIED: a broker had reported this offset by then; {0}: unknown */
+	bool is_overtaken;   /* EV_APPLIED: another broker has reported a higher offset */
 	struct confirmation confirmation; /* in each event of the kafka thread */
 	int32_t id;          /* broker or partition, -1 when none */
 	char *name;          /* topic or entity, NULL when none */

@@ -16,11 +16,11 @@ struct cluster;
 struct fact;
 struct partition;
 
-/* Without ZooKeeper, in ZooKeeper mode: what other brokers say about the source of Metadata. */
+/* Without ZooKeeper: what other brokers, or the KRaft quorum, say about the source of Metadata. */
 struct confirmation {
 	bool is_required;        /* false: the cluster has no such source, or this is a recording */
 	bool is_source_changing; /* another broker is about to replace its answer */
-	mono_ms as_of;           /* the peers had nothing newer or worse by then; {0}: not yet */
+	mono_ms as_of;           /* they had nothing newer or worse by then; {0}: not yet */
 };
 
 /* What a verdict needs. Each also needs a source that works. */
@@ -34,7 +34,7 @@ enum {
 	EVIDENCE_ONE_MOMENT = 1 << 5,   /* no later answer contradicts the partitions */
 	EVIDENCE_RECENT = 1 << 6,       /* at most one reading behind; declare NEED_RECENT */
 	EVIDENCE_CONTROLLER = 1 << 7,   /* in ZooKeeper mode, it works off its queue */
-	EVIDENCE_CONFIRMED = 1 << 8,    /* by other brokers, since the question of evidence_since */
+	EVIDENCE_CONFIRMED = 1 << 8,    /* see struct confirmation; only for evidence_since */
 	EVIDENCE_CURRENT = EVIDENCE_ONE_MOMENT | EVIDENCE_RECENT,
 
 	EVIDENCE_FOR_HEALTH = EVIDENCE_QUORUM | EVIDENCE_ONE_MOMENT,

@@ -56,14 +56,18 @@ void schedule_follow(struct schedule *sched, const struct needs *needs);
 void schedule_compare(struct schedule *sched, const struct needs *old, const struct needs *needs);
 /* The cluster runs in KRaft mode. Call it before the first request. */
 void schedule_kraft(struct schedule *sched);
-/* What a broker reported when kafops connected: its applied offset or -1, and its least version. */
-void schedule_handshake(
-	struct schedule *sched, int32_t id, int64_t offset, int version, mono_ms now);
+/* Takes the least Kafka version of a broker that kafops has connected to. */
+void schedule_handshake(struct schedule *sched, int32_t id, int version);
+/* Takes each applied offset that a broker reports, also in a handshake or a ping. -1: unknown. */
+void schedule_offset(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
 /* Omits the settings of each broker that can't change the state of a partition in this Metadata. */
 void schedule_omit_settings(struct schedule *sched, const struct metadata *md);
-/* Takes quorum_least_offset. If the first Metadata is older, the first round waits STANDSTILL_MS
- * for a broker that has this offset, and requests Metadata again. */
-void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now);
+/*
+ * Takes quorum_least_offset of a request at `asked`, or 0 if the request has failed. If the first
+ * Metadata is older, the first round waits STANDSTILL_MS for a broker that has this offset, and
+ * requests Metadata again.
+ */
+void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms asked, mono_ms now);
 /* Takes the applied offset of a broker. False: the model doesn't need this answer. */
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
 /* For event.quiet_since, after schedule_applied. */

@@ -76,8 +76,11 @@ static bool awaits_other_source(
 		return false;
 	mono_ms heard = controller->link.last_answer;
 	bool is_watched = cl->asked_fact.know == KNOW_PRESENT && cl->asked_fact.seen.ms < heard.ms;
+	bool has_worked = cl->reassigning_fact.know == KNOW_PRESENT && !cl->lacks_controller;
+	bool has_crashed = has_worked && controller->link.state == LINK_FAILED &&
+		!(controller->link.causes & BECAUSE_TIME_LIMIT);
 
-	return is_watched && cl->controller_fact.seen.ms <= heard.ms;
+	return (is_watched || has_crashed) && cl->controller_fact.seen.ms <= heard.ms;
 }
 
 static struct evidence staleness_of_answers(const struct cluster *cl)
@@ -117,8 +120,7 @@ static struct evidence staleness_of_answers(const struct cluster *cl)
 	if (awaits_other_source(cl, controller, lacks_controller))
 		return (struct evidence){ GAP_OLD_CACHE, "waiting for another broker",
 			"A broker has stopped answering, or reports old data, so kafops is "
-			"querying "
-			"another one. Try again in a moment." };
+			"querying another one. Try again in a moment." };
 	if (lacks_controller)
 		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;
 	if (cl->is_overdue)
@@ -322,6 +324,9 @@ mono_ms cluster_confirmed_as_of(const struct cluster *cl)
 {
 	mono_ms as_of = cluster_as_of(cl), confirmed = cl->confirmation.as_of;
 
+	if (behaviour_of(cl)
+			->has_quorum) /* only a question is confirmed, and rule Q6 finds a lag */
+		return as_of;
 	if (confirmed.ms && confirmed.ms + RECENT_MS < as_of.ms)
 		as_of.ms = confirmed.ms + RECENT_MS;
 	return as_of;

@@ -316,6 +316,13 @@ static void report_overdue(struct guarded *guard, const struct read_call *call)
 
 static void become_overdue(struct guarded *guard)
 {
+	const struct kclient *kc = guard->kc;
+	mono_ms waits_since = { guard->due.ms - kc->times.overdue };
+
+	if (kasks_is_behind_answer(kc, guard->calls.v[0].sent, waits_since)) {
+		enter(guard, GUARDED_SENT, kc->times.overdue);
+		return;
+	}
 	enter(guard, GUARDED_OVERDUE, OVERDUE_CHECK_MS);
 	for (size_t i = 0; i < guard->calls.n; i++)
 		report_overdue(guard, &guard->calls.v[i]);

@@ -242,6 +242,7 @@ void kasks_note_offset(struct klink *ln, int64_t offset)
 	if (offset != ln->applied || !ln->applied_since.ms)
 		ln->applied_since = ln->kc->now;
 	ln->applied = offset;
+	schedule_offset(ln->kc->polls, ln->id, offset, ln->kc->now);
 }
 
 /* Rule Q11. */
@@ -268,7 +269,21 @@ static void take_applied(const struct klink *ln, struct event *ev)
 	}
 	ev->quiet_since = schedule_quiet_since(kc->polls);
 	ev->reached = first_report_of(kc, ev->u.number);
+	for (size_t i = 0; i < kc->n_links; i++)
+		ev->is_overtaken |= kc->links[i]->applied > ev->u.number;
 	kclient_emit(kc, ev);
+}
+
+/* `ev` is NULL if no answer has come. */
+static void take_quorum(struct kclient *kc, const struct event *ev)
+{
+	if (!ev || ev->know != KNOW_PRESENT) {
+		schedule_quorum(kc->polls, 0, (mono_ms){ 0 }, kc->now);
+		return;
+	}
+	mono_ms asked = { ev->seen.ms - ev->round_trip };
+
+	schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), asked, kc->now);
 }
 
 /* An answer with a doubt is no refusal, so its poll keeps its pace. */
@@ -279,8 +294,8 @@ static void end_poll(
 
 	if (kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
 		schedule_listed_moves(kc->polls, ev->u.reassigning.n, kc->now);
-	if (kind == POLL_QUORUM && ev->know == KNOW_PRESENT)
-		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
+	if (kind == POLL_QUORUM)
+		take_quorum(kc, ev);
 	schedule_answered(kc->polls, kind, id, bytes, is_refused, kc->now);
 }
 
@@ -420,19 +435,25 @@ mono_ms kasks_silent_at(const struct klink *ln)
 	return (mono_ms){ from.ms + silence_limit(ln, as) };
 }
 
-/* Rule L9. An earlier request's answer is arriving on another connection, and may fill the link. */
-static bool is_behind_answer(const struct klink *ln)
+/* Rule L9. */
+bool kasks_is_behind_answer(const struct kclient *kc, mono_ms sent, mono_ms since)
 {
-	const struct kclient *kc = ln->kc;
-
-	for (size_t i = 0; ln->calls.n > 0 && i < kc->n_arriving; i++) {
+	for (size_t i = 0; i < kc->n_arriving; i++) {
 		const struct arriving *other = &kc->arriving[i];
 
-		if (other->requested.ms <= ln->calls.v[0].sent.ms &&
-			other->heard.ms > mono_latest(ln->listened, kconn_heard(ln->conn)).ms)
+		if (other->requested.ms <= sent.ms && other->heard.ms > since.ms)
 			return true;
 	}
 	return false;
+}
+
+static bool is_behind_answer(const struct klink *ln)
+{
+	if (ln->calls.n == 0)
+		return false;
+	mono_ms since = mono_latest(ln->listened, kconn_heard(ln->conn));
+
+	return kasks_is_behind_answer(ln->kc, ln->calls.v[0].sent, since);
 }
 
 /* Rule L1. */
@@ -651,8 +672,10 @@ static void take_forwarded_result(
 		kclient_emit(kc, result->ev);
 	} else if (kc->is_kraft) {
 		result->broker = BROKER_NONE; /* it only passes the request on */
-		warn(kc, 1u << kind, result);
+		if (kind == POLL_QUORUM)
+			take_quorum(kc, NULL);
 		schedule_answered(kc->polls, kind, BROKER_NONE, 0, !result->doubt, kc->now);
+		warn(kc, 1u << kind, result);
 	} else if (!ln || !schedule_is_open(kc->polls, kind, ln->id)) {
 		event_free(&result->ev);
 	} else if (result->end == CALL_FAILED) {

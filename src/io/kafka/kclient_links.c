@@ -154,7 +154,7 @@ static void on_up(struct klink *ln)
 		schedule_kraft(ln->kc->polls);
 		kasks_note_offset(ln, kconn_applied_offset(ln->conn));
 		ln->applied_asked = ln->listened;
-		schedule_handshake(ln->kc->polls, ln->id, ln->applied, kconn_least_version(ln->conn), ln->kc->now);
+		schedule_handshake(ln->kc->polls, ln->id, kconn_least_version(ln->conn));
 	}
 	schedule_link(ln->kc->polls, ln->id, LINK_UP, ln->kc->now);
 	set_state(ln, LINK_UP);

@@ -198,6 +198,8 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds);
 void kasks_settle(struct kclient *kc);
 /* When the broker is to be called silent, were there nothing to hear until then; {0}: never. */
 mono_ms kasks_silent_at(const struct klink *ln);
+/* The answer to a request from `sent` or before has been arriving, and may fill kafops's link. */
+bool kasks_is_behind_answer(const struct kclient *kc, mono_ms sent, mono_ms since);
 /* Sends ApiVersions, unless a poll is open. On KRaft, the answer has the applied offset. */
 void kasks_ping(struct klink *ln);
 void kasks_note_offset(struct klink *ln, int64_t offset); /* of each such answer, and of a handshake */

@@ -52,6 +52,12 @@ static dur_ms storm_rest(const struct slot *slot)
 	return dur_sooner(rest, slot->timer.wait);
 }
 
+/* A small answer is late because of the network or a queue. */
+static bool is_little_work(const struct schedule *sched, const struct slot *slot)
+{
+	return sched->kraft.is_on && slot->timer.bytes <= SMALL_ANSWER_BYTES;
+}
+
 /* {0}: no verdict waits for Metadata, and there is no sign of a change. */
 static mono_ms metadata_due_early(const struct schedule *sched)
 {
@@ -63,8 +69,8 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 		sched->kraft.has_dropped && !kraft_drops_metadata(sched, sched->kraft.source);
 
 	/* Rule Q4. */
-	if (sent.ms < asked.ms || (asked.ms && can_repeat))
-		return due;
+	if (sent.ms < asked.ms || (asked.ms && can_repeat) || kraft_can_confirm(sched))
+		return is_little_work(sched, slot) ? sent : due;
 	if (sent.ms >= mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms)
 		return (mono_ms){ 0 };
 	dur_ms rest = dur_longer(storm_rest(slot) / EARLY_READS, SHORT_REST_MS);
@@ -98,6 +104,8 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 
 	if (slot->kind == POLL_PEER_METADATA && timer->sent.ms < doubted.ms)
 		return doubted;
+	if (slot == sched->kraft.quorum && !slot->is_refused && timer->sent.ms < sched->question.ms)
+		return sched->question;
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
 
 	if (due.ms && slot == sched->metadata && sched->times.is_alone && !slot->is_refused)
@@ -228,8 +236,7 @@ static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, 
 		took = dur_sooner(took, dur_longer(slot->took * HICCUP_TIMES, SLOW_ANSWER_MS));
 	dur_ms rest = (took + 1) * slot->timer.pace->slow; /* times are rounded down */
 
-	/* A small answer is late because of the network or a queue, and is little work. */
-	if (sched->kraft.is_on && slot->timer.bytes <= SMALL_ANSWER_BYTES)
+	if (is_little_work(sched, slot))
 		return dur_sooner(rest, dur_longer(took * sched->times.slow, SHORT_REST_MS));
 	return rest;
 }

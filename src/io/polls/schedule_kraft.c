@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Follows the KRaft log by a broker's applied offset: hints, standstills and lagging brokers. */
+#include "base/minmax.h"
 #include "core/cluster/behaviour.h"
 #include "schedule_parts.h"
 
@@ -100,26 +101,69 @@ bool kraft_drops_metadata(const struct schedule *sched, int32_t id)
 	return kraft_lacks_offset(sched, sched->metadata, id) || hint->offset < hint->newest;
 }
 
-void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now)
+/* A cache with this offset has all records of that time, because each tick is a record too. */
+static mono_ms complete_until(const struct schedule *sched, int64_t offset)
+{
+	const struct known_offset *awaited = &sched->kraft.awaited;
+	int64_t n_missing = MAX(awaited->offset - offset, 0);
+
+	if (n_missing > awaited->seen.ms / QUORUM_TICK_MS)
+		return (mono_ms){ 0 };
+	return (mono_ms){ awaited->seen.ms - n_missing * QUORUM_TICK_MS };
+}
+
+/* Rule V11. */
+static void confirm_metadata(struct schedule *sched)
+{
+	mono_ms until = complete_until(sched, sched->kraft.metadata_offset);
+
+	sched->source.confirmed = mono_latest(sched->source.confirmed, until);
+}
+
+bool kraft_needs_confirmation(const struct schedule *sched)
+{
+	return !sched->kraft.quorum->is_refused && is_offset_readable(sched);
+}
+
+bool kraft_can_confirm(const struct schedule *sched)
+{
+	if (!sched->kraft.is_on || sched->source.confirmed.ms >= sched->question.ms)
+		return false;
+	return kraft_needs_confirmation(sched) &&
+		!kraft_drops_metadata(sched, sched->kraft.source) &&
+		complete_until(sched, sched->kraft.hint.offset).ms >= sched->question.ms;
+}
+
+void kraft_note_view(struct schedule *sched, struct slot *slot, mono_ms now)
 {
 	const struct polled_broker *br = target_find(sched, slot->at);
 
-	if (br && !slot->is_first_over)
-		slot->view = br->handshake;
-	else if (br && br->id == sched->kraft.source && has_caught_up(sched))
+	if (!br)
+		return;
+	if (!slot->is_first_over)
+		slot->view = br->applied;
+	else if (br->id == sched->kraft.source && has_caught_up(sched))
 		slot->view = (struct known_offset){ sched->kraft.hint.offset, now };
+	if (slot == sched->metadata && !kraft_drops_metadata(sched, br->id)) {
+		sched->kraft.metadata_offset = br->applied.offset;
+		confirm_metadata(sched);
+	}
 }
 
-void schedule_handshake(
-	struct schedule *sched, int32_t id, int64_t offset, int version, mono_ms now)
+void schedule_handshake(struct schedule *sched, int32_t id, int version)
 {
 	struct polled_broker *br = target_find(sched, id);
 
-	if (!br)
-		return;
-	br->caps_min_isr = version >= KAFKA_VERSION(3, 7);
-	if (offset >= 0)
-		br->handshake = (struct known_offset){ offset, now };
+	if (br)
+		br->caps_min_isr = version >= KAFKA_VERSION(3, 7);
+}
+
+void schedule_offset(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
+{
+	struct polled_broker *br = target_find(sched, id);
+
+	if (br && offset >= 0)
+		br->applied = (struct known_offset){ offset, now };
 }
 
 /* If a leader caps the min ISR, no setting can make a partition with a full ISR under-min. */
@@ -141,10 +185,19 @@ bool kraft_omits(const struct schedule *sched, const struct slot *slot)
 		slot->owner->caps_min_isr;
 }
 
-void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now)
+void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms asked, mono_ms now)
 {
-	if (!sched->kraft.least.seen.ms)
+	struct known_offset *awaited = &sched->kraft.awaited;
+	bool is_reached = sched->kraft.metadata_offset >= awaited->offset;
+
+	if (!sched->kraft.least.seen.ms && least_offset > 0)
 		sched->kraft.least = (struct known_offset){ least_offset, now };
+	/* No reading of a busy cluster would reach the latest answer. */
+	if (is_reached || awaited->seen.ms < sched->question.ms) {
+		awaited->offset = MAX(least_offset, 0);
+		awaited->seen = mono_latest(asked, sched->kraft.quorum->timer.sent);
+	}
+	confirm_metadata(sched);
 }
 
 /* Tries the brokers in turn. When the time is over, the model reports the lag. */

@@ -57,7 +57,7 @@ struct polled_broker {
 	bool is_silent;  /* it gets no more requests until it answers */
 	bool caps_min_isr;
 	mono_ms throttled_until;
-	struct known_offset handshake;
+	struct known_offset applied;
 	bool is_unlisted;        /* a bootstrap server that may be a broker which Metadata lacks */
 	mono_ms confirm_from;    /* it runs, and all caches should know that by then; {0}: no */
 	bool stays_unlisted;     /* after that time, the source and its peers were queried again */
@@ -125,6 +125,9 @@ struct schedule {
 		mono_ms hinted;            /* the last change hint */
 		mono_ms asked;             /* when the last offset was requested */
 		struct known_offset least; /* by the first answer of the quorum */
+		/* By the answer that Metadata must reach. `seen`: when it was requested. */
+		struct known_offset awaited;
+		int64_t metadata_offset; /* the model's Metadata is at least this new */
 	} kraft;
 	struct slot cluster[POLL_KINDS], *metadata;
 	struct polled_broker **brokers;
@@ -171,7 +174,7 @@ bool target_choose(const struct schedule *sched, const struct slot *slot, mono_m
 bool target_is_lost(const struct schedule *sched, const struct slot *slot);
 /* When a quota ends, or the next broker is tried for Metadata; {0}: never. */
 mono_ms target_deadline(const struct schedule *sched, mono_ms now);
-/* The connected broker after `id` gets the polls for any broker. */
+/* The polls for any broker go to one that is ahead, or else to the connected broker after `id`. */
 void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now);
 
 /* schedule_sample.c */
@@ -196,8 +199,8 @@ void source_update(struct schedule *sched, mono_ms now);
 bool source_has_peer(const struct schedule *sched, int32_t id);
 /* The broker gets POLL_PEER_METADATA. */
 bool source_queries(const struct schedule *sched, const struct polled_broker *br);
-/* The controller's broker has failed. In a slow first round, it may have a successor already. */
-void source_lose_controller(struct schedule *sched, mono_ms now);
+/* The controller's broker has failed. It may have had a successor since the first Metadata. */
+void source_lose_controller(struct schedule *sched, bool was_connected, mono_ms now);
 bool source_is_unconfirmed(const struct schedule *sched);
 /* Until then, Metadata for a verdict waits for the other brokers; {0}: it waits for none. */
 mono_ms source_awaits_peers_until(const struct schedule *sched);
@@ -219,7 +222,11 @@ bool kraft_has_newer_view(const struct schedule *sched, const struct slot *slot)
 bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, int32_t id);
 /* The model drops this broker's Metadata, because it lags or kafops follows another broker. */
 bool kraft_drops_metadata(const struct schedule *sched, int32_t id);
-void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now);
+void kraft_note_view(struct schedule *sched, struct slot *slot, mono_ms now);
+/* False: this login or this server can't compare Metadata with the quorum. */
+bool kraft_needs_confirmation(const struct schedule *sched);
+/* The last Metadata is too old for the question, and the source has newer records by now. */
+bool kraft_can_confirm(const struct schedule *sched);
 bool kraft_omits(const struct schedule *sched, const struct slot *slot);
 
 #endif

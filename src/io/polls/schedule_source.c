@@ -100,7 +100,7 @@ bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 
 	if (!br || !br->is_unlisted)
 		return false;
-	if (listed_at > 0 && br->handshake.offset > listed_at) /* the source is the one that lags */
+	if (listed_at > 0 && br->applied.offset > listed_at) /* the source is the one that lags */
 		return false;
 	/* Rule S11. */
 	if (!br->confirm_from.ms)
@@ -597,8 +597,11 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 {
 	const struct source_check *source = &sched->source;
 
-	if (!source->since.ms || sched->kraft.is_on)
+	if (!source->since.ms)
 		return (struct confirmation){ 0 };
+	if (sched->kraft.is_on)
+		return (struct confirmation){ .is_required = kraft_needs_confirmation(sched),
+			.as_of = source->confirmed };
 	update_peers(sched);
 	return (struct confirmation){ .is_required = true,
 		.is_source_changing = source->next != BROKER_NONE ||
@@ -608,14 +611,14 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 
 /* ---- the first round ---- */
 
-void source_lose_controller(struct schedule *sched, mono_ms now)
+void source_lose_controller(struct schedule *sched, bool was_connected, mono_ms now)
 {
 	const struct source_check *source = &sched->source;
+	bool may_have_moved = was_connected || mono_since(now, source->asked) > CACHE_SPREAD_MS;
 
 	if (!source->judges || sched->kraft.is_on || schedule_is_first_over(sched))
 		return;
-	if (mono_since(now, source->asked) > CACHE_SPREAD_MS &&
-		can_answer(target_find(sched, source->peers[1])))
+	if (may_have_moved && can_answer(target_find(sched, source->peers[1])))
 		repeat_in_first_round(sched->metadata);
 }
 
@@ -672,9 +675,12 @@ void source_update(struct schedule *sched, mono_ms now)
 	for (size_t i = 0; i < sched->n_brokers; i++)
 		if (mono_since(now, sched->brokers[i]->useless_as_peer) >= CONFIRM_WAIT_MS)
 			sched->brokers[i]->useless_as_peer.ms = 0;
-	if (!sched->kraft.is_on)
+	if (sched->kraft.is_on) {
+		choose_peers(sched);
+	} else {
 		follow_successor(sched, now);
-	update_peers(sched);
+		update_peers(sched);
+	}
 	for (int i = 0; i < 2; i++) {
 		struct polled_broker *peer = target_find(sched, source->peers[i]);
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which broker gets a poll, and which brokers need a connection. */
+#include "base/minmax.h"
 #include "schedule_parts.h"
 
 struct polled_broker *target_find(const struct schedule *sched, int32_t id)
@@ -215,19 +216,24 @@ mono_ms target_deadline(const struct schedule *sched, mono_ms now)
 
 void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now)
 {
+	const struct polled_broker *next = NULL;
+	int64_t highest = sched->kraft.hint.newest;
 	size_t at = 0;
 
 	while (at < sched->n_brokers && sched->brokers[at]->id != id)
 		at++;
-	sched->kraft.chosen = now;
 	for (size_t i = 1; i < sched->n_brokers; i++) {
 		const struct polled_broker *br = sched->brokers[(at + i) % sched->n_brokers];
 
-		if (takes_requests(br, now) && !is_bootstrap(br)) {
-			sched->kraft.preferred = br->id;
-			return;
-		}
+		if (!takes_requests(br, now) || is_bootstrap(br))
+			continue;
+		if (!next || br->applied.offset > highest)
+			next = br;
+		highest = MAX(highest, br->applied.offset);
 	}
+	sched->kraft.chosen = now;
+	if (next)
+		sched->kraft.preferred = next->id;
 }
 
 void schedule_controller(struct schedule *sched, int32_t id)

@@ -57,7 +57,7 @@ REMOVALS = {
     "S12": always(SOURCE, "peer->view.n_brokers <= sched->source.view.n_brokers"),
     "S13": never(SOURCE, "mono_since(now, list->timer.sent) > usual"),
     "S14": never(SOURCE, "n_moves < sched->source.n_moves"),
-    "S15": without(SCHEDULE, "source_lose_controller(sched, now)"),
+    "S15": without(SCHEDULE, "source_lose_controller(sched, br->link == LINK_UP, now)"),
     "S16": never(SOURCE, "br->id == own->controller"),
     "S17": never(SOURCE, "second->differs_since.ms > asked.ms"),
     "S18": never(SOURCE, "br->differs_since.ms && br->compared.ms >= source->questioned.ms"),

@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "core/cluster/metadata.h"
+#include "core/cluster/quorum.h"
 #include "tests/lib/unit.h"
 
 enum { BROKERS = 3, TICK_MS = 500, START_MS = 1000 };
@@ -20,24 +22,34 @@ struct simulation {
 	int32_t stuck; /* this broker's offset stops */
 	int64_t stuck_at;
 	enum poll_kind hangs;
+	bool has_quorum; /* its answers have an offset */
 	size_t bytes[POLL_KINDS];
 	dur_ms took[POLL_KINDS];
 	int sent[POLL_KINDS];
 	int32_t source; /* of the last Metadata */
 };
 
+static int64_t log_end(const struct simulation *sim)
+{
+	return sim->now.ms / TICK_MS + sim->n_changes;
+}
+
 static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 {
+	int64_t applied = id == sim->stuck ? sim->stuck_at : log_end(sim);
+
 	sim->sent[kind]++;
 	sim->source = kind == POLL_METADATA ? id : sim->source;
 	if (kind == sim->hangs)
 		return;
+	if (kind == POLL_QUORUM && sim->has_quorum)
+		schedule_quorum(sim->sched, log_end(sim) - USUAL_LAG_RECORDS, sim->now, sim->now);
 	schedule_answered(sim->sched, kind, id, sim->bytes[kind], false,
 		(mono_ms){ sim->now.ms + sim->took[kind] });
-	if (kind == POLL_APPLIED)
-		schedule_applied(sim->sched, id,
-			id == sim->stuck ? sim->stuck_at : sim->now.ms / TICK_MS + sim->n_changes,
-			sim->now);
+	if (kind == POLL_APPLIED) {
+		schedule_offset(sim->sched, id, applied, sim->now);
+		schedule_applied(sim->sched, id, applied, sim->now);
+	}
 }
 
 /* Counts the requests of this time only. */
@@ -177,6 +189,76 @@ static void a_question_gets_another_reading_if_its_broker_was_left_meanwhile(voi
 	assert_int_equal(sim->sent[POLL_METADATA], 0);
 }
 
+static mono_ms ask(struct simulation *sim)
+{
+	sim->has_quorum = true;
+	schedule_source_metadata(sim->sched, sim->source, &(struct metadata){ 0 }, true, sim->now);
+	schedule_follow(sim->sched, &(struct needs){ .question = sim->now });
+	return sim->now;
+}
+
+static bool is_confirmed(const struct simulation *sim, mono_ms asked)
+{
+	struct confirmation confirmation = schedule_confirmation(sim->sched);
+
+	assert_true(confirmation.is_required);
+	return confirmation.as_of.ms >= asked.ms;
+}
+
+static void the_quorum_confirms_a_current_source_with_one_reading(void **state)
+{
+	struct simulation *sim = *state;
+	mono_ms asked = ask(sim);
+
+	assert_false(is_confirmed(sim, asked));
+	run(sim, 200, 0);
+	assert_true(is_confirmed(sim, asked));
+	assert_int_equal(sim->sent[POLL_METADATA], 1);
+}
+
+static void a_source_whose_offset_is_late_is_confirmed_only_after_it_has_caught_up(void **state)
+{
+	struct simulation *sim = *state;
+
+	slow_down(sim);
+	sim->hangs = POLL_APPLIED;
+	run(sim, 3000, 0);
+	mono_ms asked = ask(sim);
+
+	run(sim, 4000, 0);
+	assert_int_equal(sim->sent[POLL_METADATA], 1);
+	assert_false(is_confirmed(sim, asked));
+	sim->hangs = POLL_KINDS;
+	answer(sim, POLL_APPLIED, sim->source);
+	run(sim, 4000, 0);
+	assert_true(is_confirmed(sim, asked));
+}
+
+static void a_failed_query_of_the_quorum_holds_no_verdict_back(void **state)
+{
+	struct simulation *sim = *state;
+
+	sim->hangs = POLL_QUORUM;
+	mono_ms asked = ask(sim);
+
+	run(sim, 200, 0);
+	assert_false(is_confirmed(sim, asked));
+	schedule_quorum(sim->sched, 0, (mono_ms){ 0 }, sim->now);
+	assert_true(is_confirmed(sim, asked));
+}
+
+static void a_broker_that_is_ahead_replaces_one_whose_offset_stops(void **state)
+{
+	struct simulation *sim = *state;
+	int32_t last_in_turn = (sim->source + 1) % BROKERS + 1;
+
+	sim->stuck = sim->source;
+	sim->stuck_at = log_end(sim);
+	schedule_offset(sim->sched, last_in_turn, sim->stuck_at + 1, sim->now);
+	run(sim, 2500, 0);
+	assert_int_equal(sim->source, last_in_turn);
+}
+
 static void a_small_cluster_with_late_answers_is_read_each_second(void **state)
 {
 	struct simulation *sim = *state;
@@ -238,6 +320,10 @@ UNIT_MAIN()
 		TEST(a_change_ends_the_rest_of_a_slow_link_but_a_storm_does_not),
 		TEST(a_question_gets_one_reading_at_once),
 		TEST(a_question_gets_another_reading_if_its_broker_was_left_meanwhile),
+		TEST(the_quorum_confirms_a_current_source_with_one_reading),
+		TEST(a_source_whose_offset_is_late_is_confirmed_only_after_it_has_caught_up),
+		TEST(a_failed_query_of_the_quorum_holds_no_verdict_back),
+		TEST(a_broker_that_is_ahead_replaces_one_whose_offset_stops),
 		TEST(a_small_cluster_with_late_answers_is_read_each_second),
 		TEST(a_broker_whose_offset_stops_is_replaced),
 		TEST(a_late_offset_makes_the_quorum_due),

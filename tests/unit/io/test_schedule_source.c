@@ -476,11 +476,23 @@ static void old_metadata_is_repeated_when_its_controller_fails(void **state)
 		struct simulation sim;
 
 		await_list(&sim, false, age);
+		schedule_link(sim.sched, 0, LINK_CONNECTING, sim.now);
 		schedule_link(sim.sched, 0, LINK_FAILED, sim.now);
 		run(&sim, 50);
 		assert_int_equal(sim.n_readings, age > CACHE_SPREAD_MS);
 		schedule_free(&sim.sched);
 	}
+}
+
+static void new_metadata_is_repeated_when_its_connected_controller_fails(void **state)
+{
+	struct simulation sim;
+
+	await_list(&sim, false, 50);
+	schedule_link(sim.sched, 0, LINK_FAILED, sim.now);
+	run(&sim, 50);
+	assert_int_equal(sim.n_readings, 1);
+	schedule_free(&sim.sched);
 }
 
 UNIT_MAIN()
@@ -507,6 +519,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_question_goes_to_the_peers_before_the_source),
 		cmocka_unit_test(metadata_is_repeated_only_if_the_first_list_lacks_its_move),
 		cmocka_unit_test(old_metadata_is_repeated_when_its_controller_fails),
+		cmocka_unit_test(new_metadata_is_repeated_when_its_connected_controller_fails),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
