@@ -78,6 +78,18 @@ migrate_finish()
     restart_with "controller-$migration_controller" kraft.properties
 }
 
+# brokers_know_controller: a broker is the controller, and each broker has accepted metadata from it.
+brokers_know_controller()
+{
+    local id epoch n
+    id=$(controller_id) || return 1
+    epoch=$(verb_zk_get /controller_epoch) || return 1
+    for n in $(numbers_of broker); do
+        grep -q "id=$id epoch=$epoch] Received response UpdateMetadataResponseData(errorCode=0) .*(id: $n " \
+            "$dir/broker-$id/controller.log" || return 1
+    done
+}
+
 # Leaves /migration, as an operator may.
 migrate_back()
 {
@@ -88,6 +100,9 @@ migrate_back()
     end_process "controller-$migration_controller" TERM
     rm -r "$dir/controller-$migration_controller"
     printf 'delete\t/controller\n' | (verb_zk_batch)
+    # A broker that still knows the KRaft controller asks it for the controlled shutdown, and waits 5 minutes.
+    poll "$start_deadline" brokers_know_controller ||
+        die "not every broker knows the new controller after $start_deadline s"
     for n in $(numbers_of broker); do
         [ ! -f "$dir/broker-$n/zookeeper.properties" ] || restart_broker "$n" zookeeper.properties
     done
