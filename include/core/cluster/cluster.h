@@ -149,7 +149,6 @@ struct broker {
 	char *why;
 	bool up;                  /* registered (readable or not) */
 	bool runs_unregistered;   /* not up, but it answers as a bootstrap server */
-	bool is_in_metadata;      /* Metadata lists it, and ZooKeeper hasn't dropped it since */
 	bool lacks_listener;      /* not up, but in sync: Metadata lists only the brokers of kafops's listener */
 	struct broker_info info;    /* of the last registration read, kept while it is down */
 	bool has_info;
@@ -307,6 +306,7 @@ struct cluster {
 	wall_ms controller_denied_since; /* of the first of them */
 	struct md_only *md_only;     /* sorted by name */
 	size_t n_md_only;
+	struct ids listed_brokers;   /* by Metadata, without those that ZooKeeper has dropped since */
 	char *foreign_id;            /* the brokers are of another cluster, this one: nothing they say is taken. NULL: no */
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */

@@ -557,9 +557,11 @@ bool cluster_has_left_zookeeper(const struct cluster *cl)
 	bool has_registered = false;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
-		if (cl->brokers[i]->is_in_metadata && !cl->brokers[i]->up)
+		const struct broker *br = cl->brokers[i];
+
+		if (!br->up && ids_has(cl->listed_brokers.v, cl->listed_brokers.n, br->id))
 			return true;
-		has_registered |= cl->brokers[i]->up;
+		has_registered |= br->up;
 	}
 	return !has_registered;
 }

@@ -558,6 +558,7 @@ static void model_fini(struct model *md)
 	mem_free(&cl->kraft.fenced_why);
 	quorum_fini(&cl->kraft.quorum);
 	ids_fini(&cl->kraft.unregistered);
+	ids_fini(&cl->listed_brokers);
 	mem_free(&cl->metadata_why);
 	mem_free(&cl->zk.controller_epoch_why);
 	mem_free(&cl->zk.feature_why);

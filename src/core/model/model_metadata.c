@@ -453,8 +453,9 @@ static void note_listed_brokers(const struct telling *te)
 	struct cluster *cl = &te->md->cl;
 	bool had_left = cluster_has_left_zookeeper(cl);
 
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		cl->brokers[i]->is_in_metadata = metadata_lists_broker(te->says, cl->brokers[i]->id);
+	ids_fini(&cl->listed_brokers);
+	for (uint32_t i = 0; i < te->says->n_brokers; i++)
+		ids_push(&cl->listed_brokers, te->says->brokers[i].id);
 	if (cluster_has_left_zookeeper(cl) != had_left)
 		te->md->bits |= CHG_CLUSTER;
 }
@@ -465,10 +466,9 @@ static void take_brokers(const struct telling *te)
 	struct cluster *cl = &te->md->cl;
 	bool changed = cl->broker_ids_fact.know != KNOW_PRESENT;
 
-	if (!may_fill(&cl->broker_ids_fact)) {
-		note_listed_brokers(te);
+	note_listed_brokers(te);
+	if (!may_fill(&cl->broker_ids_fact))
 		return;
-	}
 	for (uint32_t i = 0; i < te->says->n_brokers; i++)
 		if (te->says->brokers[i].id >= 0) /* Kafka has no other; -1 is BROKER_NONE */
 			changed |= fill_broker(te, &te->says->brokers[i]);

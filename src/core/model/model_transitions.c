@@ -41,6 +41,13 @@ void model_note_topic(struct model *md, enum transition_kind kind, const struct 
 	model_note(md, (struct transition){ kind, .topic = tp->name, .n_partitions = tp->n_parts });
 }
 
+static void unlist_broker(struct ids *listed, int32_t id)
+{
+	for (uint32_t i = 0; i < listed->n; i++)
+		if (listed->v[i] == id)
+			listed->v[i] = BROKER_NONE;
+}
+
 void model_note_broker(struct model *md, struct broker *br, bool is_up)
 {
 	enum transition_kind kind = is_up ? TRANSITION_BROKER_UP : TRANSITION_BROKER_DOWN;
@@ -49,7 +56,8 @@ void model_note_broker(struct model *md, struct broker *br, bool is_up)
 		return;
 	model_note(md, (struct transition){ kind, .broker = br->id });
 	br->recalled = (struct since){ 0 };
-	br->is_in_metadata = false;
+	if (md->cl.zk.loaded_once)
+		unlist_broker(&md->cl.listed_brokers, br->id);
 	if (is_up && br->disks)
 		br->disks->broker_returned = md->seen_mono;
 }
