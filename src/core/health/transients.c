@@ -74,17 +74,11 @@ static size_t count_unlisted_moves(const struct cluster *cl)
  * Rule G5. Until the caches have had time to follow the first list of moves, Metadata can show a
  * move that this list lacks. A command ends before that, however often it reads.
  */
-static bool may_show_ended_moves(const struct cluster *cl, bool has_lagging_follower)
+static bool may_show_ended_moves(const struct cluster *cl)
 {
-	bool is_unfinished = cl->asked_fact.know == KNOW_UNKNOWN;
-	bool is_early =
-		mono_since(cl->metadata_fact.seen, cl->asked_fact.seen) <= cluster_cache_delay(cl);
+	dur_ms age = mono_since(cl->metadata_fact.seen, cl->asked_fact.seen);
 
-	/* Rule G1 has had no time to repeat this reading. */
-	if (is_unfinished && has_lagging_follower &&
-		mono_since(cl->reassigning_asked, cl->metadata_fact.seen) > CACHE_LAG_MS)
-		return true;
-	return (is_unfinished || is_early) && count_unlisted_moves(cl) > 0;
+	return age <= cluster_cache_delay(cl) && count_unlisted_moves(cl) > 0;
 }
 
 bool moves_may_count_as_under(const struct cluster *cl)
@@ -95,22 +89,21 @@ bool moves_may_count_as_under(const struct cluster *cl)
 		has_lagging_follower |= cl->brokers[i]->up && cl->brokers[i]->under_followers > 0;
 	if (!behaviour_of(cl)->is_polled || topic_count(&cl->totals, PT_UNDER) == 0)
 		return false;
+	/* The first reading is unfinished, so rule G1 has had no time to repeat it. */
+	if (cl->asked_fact.know == KNOW_UNKNOWN)
+		return true;
 	/* A move can also add a replica on a broker that is down by now. */
 	if (cl->reassigning_asked.ms < cl->short_topic_at.ms)
 		return true;
 	if (has_lagging_follower && cl->metadata_fact.seen.ms == cl->short_topic_at.ms)
 		return true;
 	if (cluster_shows_moves(cl))
-		return may_show_ended_moves(cl, has_lagging_follower);
+		return may_show_ended_moves(cl);
 	if (cl->reassigning_asked.ms) /* the model holds new replicas back */
 		return false;
-	bool is_list_late = cl->reassigning_fact.know == KNOW_UNKNOWN;
+	bool lacks_list = cl->reassigning_fact.know == KNOW_UNKNOWN || cl->lacks_controller;
 
-	if (is_list_late && cl->asked_fact.know == KNOW_UNKNOWN)
-		return true;
-	if (!is_list_late && !cl->lacks_controller)
-		return false;
-	return has_lagging_follower || count_unlisted_moves(cl) > 0;
+	return lacks_list && (has_lagging_follower || count_unlisted_moves(cl) > 0);
 }
 
 /* During many moves, a broker's Metadata can be seconds behind the controller's list of moves. */

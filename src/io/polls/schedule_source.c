@@ -618,8 +618,9 @@ void source_lose_controller(struct schedule *sched, bool was_connected, mono_ms 
 
 	if (!source->judges || sched->kraft.is_on || schedule_is_first_over(sched))
 		return;
-	if (may_have_moved && can_answer(target_find(sched, source->peers[1])))
-		repeat_in_first_round(sched->metadata);
+	for (size_t i = 0; may_have_moved && i < sched->n_brokers; i++)
+		if (can_answer(sched->brokers[i]) && sched->brokers[i]->id != sched->controller)
+			repeat_in_first_round(sched->metadata);
 }
 
 bool source_is_unconfirmed(const struct schedule *sched)

@@ -261,6 +261,7 @@ static int through_brokers(void **unused)
 	model_set_mode(fx->md, MODE_BROKERS);
 	say("link 1 up");
 	start_cluster();
+	say("asked");
 	return 0;
 }
 
@@ -444,6 +445,50 @@ static void a_move_that_ends_during_the_second_reading_needs_a_third(void **unus
 	transients_fini(&last);
 }
 
+static bool reads_single_partitions_again(struct transients *last, const char *moves)
+{
+	struct fixture *reading = fixture_new();
+
+	model_set_mode(reading->md, MODE_BROKERS);
+	fixture_said(reading,
+		arena_printf(ar,
+			"lives 1 2 3\nsays a 0 leader=1 replicas=1,2 isr=1\n"
+			"says b 0 leader=1 replicas=1,2,3 isr=1,2\n"
+			"metadata 1 all controller=1\n%sreassigning 1\nasked",
+			moves));
+	bool is_needed = transients_need_reading(
+		last, fixture_cluster(reading), (mono_ms){ reading->at }, fixture_now(reading));
+
+	fixture_free(&reading);
+	return is_needed;
+}
+
+static void a_move_of_the_first_list_that_has_ended_needs_a_third_reading(void **unused)
+{
+	struct transients last = { 0 };
+
+	assert_true(reads_single_partitions_again(
+		&last, "reassigns b 0 replicas=1,2,3 adding=3 removing=\n"));
+	assert_true(reads_single_partitions_again(&last, ""));
+	assert_false(reads_single_partitions_again(&last, ""));
+	transients_fini(&last);
+}
+
+static void a_broker_in_kraft_mode_is_not_down_if_metadata_comes_before_its_topics(void **unused)
+{
+	struct fixture *reading = fixture_new();
+
+	fixture_children(reading, "/brokers/ids", NAMES("2"));
+	fixture_znode(reading, "/controller",
+		"{\"version\":2,\"brokerid\":101,\"timestamp\":\"1\",\"kraftControllerEpoch\":1}");
+	fixture_said(reading, "lives 1 2\nmetadata 2 all controller=2");
+	fixture_children(reading, "/brokers/topics", NAMES("a"));
+	fixture_znode(reading, "/brokers/topics/a", "{\"version\":1,\"partitions\":{\"0\":[1,2]}}");
+	fixture_loaded(reading);
+	assert_true(cluster_has_left_zookeeper(fixture_cluster(reading)));
+	fixture_free(&reading);
+}
+
 static bool flaps_with(unsigned isr)
 {
 	kafka.isr = isr;
@@ -529,6 +574,10 @@ UNIT_MAIN()
 		CLAIM(a_command_reads_again_only_for_a_new_finding_without_a_failure,
 			with_zookeeper),
 		CLAIM(a_move_that_ends_during_the_second_reading_needs_a_third, with_zookeeper),
+		CLAIM(a_move_of_the_first_list_that_has_ended_needs_a_third_reading,
+			with_zookeeper),
+		CLAIM(a_broker_in_kraft_mode_is_not_down_if_metadata_comes_before_its_topics,
+			with_zookeeper),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
