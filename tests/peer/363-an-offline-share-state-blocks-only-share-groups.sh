@@ -24,6 +24,13 @@ is 'only a group whose own part of the state is offline is blocked' \
 given '{topics: {__share_group_state: {partitions: {"1": null}}}, groups: {q1: null, q2: null}}'
 given '{share_retry_seconds: null}'
 
+given '{topics: {__share_group_state: {configs: {"min.insync.replicas": "2"}, partitions: {"0": {replicas: [3, 2]}}}}}'
+inject '{request: "share-offsets", hold: true}'
+is 'a share group without an answer is also blocked if its state is under min ISR' \
+    "$(answer_of "$findings" status --group queue --timeout 1m)" '2 "1 broker down; group stuck: queue (blocked by the cluster)"'
+no_faults
+given '{topics: {__share_group_state: {configs: null, partitions: {"0": {replicas: [2]}}}}}'
+
 # ---- faults that begin after the groups with unread records have become stuck ----
 
 leaping_clocks

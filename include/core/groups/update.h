@@ -22,7 +22,9 @@ enum group_blocker blocker_of(const struct cluster *cl, const struct consumer_gr
 	const struct group_partition *pa);
 /* The partition of SHARE_STATE_TOPIC that has a part of this share group's state is offline. */
 bool group_lacks_share_state(const struct cluster *cl, const struct consumer_group *gr);
-/* The same, or the group's partition of OFFSETS_TOPIC is offline. */
+/* That partition is under min ISR, so Kafka can store no acknowledgement. */
+bool group_cannot_write_share_state(const struct cluster *cl, const struct consumer_group *gr);
+/* One of the two, or the group's partition of OFFSETS_TOPIC is offline. */
 bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr);
 /*
  * An offline partition of a share group, or NULL. From Kafka 4.2 on, the coordinator needs each

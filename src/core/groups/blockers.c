@@ -36,28 +36,39 @@ static const struct partition *share_state_of(
 	return coordinating_partition(cluster_topic_find(cl, SHARE_STATE_TOPIC), key.s);
 }
 
-bool group_lacks_share_state(const struct cluster *cl, const struct consumer_group *gr)
+static bool has_share_state_with(
+	const struct cluster *cl, const struct consumer_group *gr, uint32_t flag)
 {
 	const struct topic *state = NULL;
 
 	if (gr->type == GROUP_SHARE)
 		state = cluster_topic_find(cl, SHARE_STATE_TOPIC);
-	size_t n_offline = state ? topic_count(&state->counts, PT_OFFLINE) : 0;
+	size_t n_flagged = state ? topic_count(&state->counts, flag) : 0;
 
-	if (n_offline == 0)
+	if (n_flagged == 0)
 		return false;
-	if (n_offline == state->n_parts)
+	if (n_flagged == state->n_parts)
 		return true;
 	for (size_t i = 0; i < gr->n_parts; i++)
-		if (has_flag(share_state_of(cl, gr, gr->parts[i].log), PT_OFFLINE))
+		if (has_flag(share_state_of(cl, gr, gr->parts[i].log), flag))
 			return true;
 	return false;
+}
+
+bool group_lacks_share_state(const struct cluster *cl, const struct consumer_group *gr)
+{
+	return has_share_state_with(cl, gr, PT_OFFLINE);
+}
+
+bool group_cannot_write_share_state(const struct cluster *cl, const struct consumer_group *gr)
+{
+	return has_share_state_with(cl, gr, PT_UNDER_MIN);
 }
 
 bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr)
 {
 	return has_flag(group_home(cl, gr->name), PT_OFFLINE | PT_NO_LEADER) ||
-		group_lacks_share_state(cl, gr);
+		group_lacks_share_state(cl, gr) || group_cannot_write_share_state(cl, gr);
 }
 
 static bool is_offline_for_share(const struct consumer_group *gr, const struct group_partition *pa,

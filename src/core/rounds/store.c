@@ -313,6 +313,8 @@ static const char *failure_of(
 	}
 	if (group_lacks_share_state(cl, gr))
 		return SHARE_STATE_TOPIC " is offline";
+	if (group_cannot_write_share_state(cl, gr))
+		return SHARE_STATE_TOPIC " is under min ISR";
 	const struct partition_log *offline = share_offline_log(cl, gr);
 
 	if (offline && gr->described == cl->traffic->round) {
