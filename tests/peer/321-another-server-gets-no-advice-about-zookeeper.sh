@@ -30,6 +30,9 @@ inject '{request: "configs", fail: 29}'
 is 'the outage is still certain without log dirs and settings' "$(verdict 2)" '3 "never"'
 is '... and no option is offered that would not help' "$(alone safe-to-stop 1 2>&1 | grep -c -- --accept)" 0
 no_faults
+given '{names_controller: false}'
+is 'a server without a controller gets no advice about ZooKeeper' "$(names_zookeeper status)" 0
+given '{names_controller: true}'
 
 given '{apis: {produce: null}, id: "redpanda.5f3a9c1e-77"}'
 is "Redpanda's id shows the same" "$(verdict 2) $(verdict 1) $(names_zookeeper safe-to-stop 1)" '3 "never" 5 "unknown" 0'

@@ -125,6 +125,7 @@ const struct throttles *problems_throttles_of(const struct problems *tr, const s
 bool problems_controller_is_new(const struct problems *tr, const struct cluster *cl);
 /* What to do while cluster_controller_hangs. `tr` may be NULL. */
 const char *problems_hung_controller_advice(const struct problems *tr, const struct cluster *cl, struct arena *ar);
+#define OTHER_SERVER_ADVICE "The server isn't Apache Kafka. Read its logs, and stop no broker."
 /* Describes PROBLEM_DATA_LOST from one reading, without a hold time; NULL: no loss. The caller frees it. */
 char *problems_data_loss(const struct cluster *cl);
 /* "orphan replica": the name of a kind, in few words; and for several ("orphan replicas"). Static. */

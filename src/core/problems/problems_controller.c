@@ -176,6 +176,8 @@ const char *problems_hung_controller_advice(const struct problems *tr, const str
 {
 	if (tr != NULL && forbids_election(tr))
 		return "Read the critical problem in the overview first. A restart can make it worse.";
+	if (cl->is_other_server)
+		return OTHER_SERVER_ADVICE;
 	if (cluster_in_migration(cl))
 		return "The cluster is migrating to KRaft. Start or repair its KRaft controllers, and stop no broker.";
 	if (cluster_may_be_migrating(cl))

@@ -414,6 +414,8 @@ static struct cause_text no_controller(
 			quorum_needs_text(quorum, VOTERS_NAMED, wr->ar));
 	else if (behaviour_of(wr->cl)->has_quorum)
 		text.step = "Start or repair the controllers: more than half of them must work.";
+	else if (wr->cl->is_other_server)
+		text.step = OTHER_SERVER_ADVICE;
 	else if (cluster_brokers_up(wr->cl) == 0)
 		text.step = "Start the brokers. The first one becomes the controller.";
 	else if (cluster_awaits_controller(wr->cl) && cluster_has_unchecked_map(wr->cl))
