@@ -38,11 +38,12 @@ ok '... by this name' says 'UNHEALTHY .*controller epoch too low'
 is '... and no broker is safe to stop' "$(exit_status safe-to-stop 2)" 5
 ok '... for this reason' says 'controller epoch too low'
 
-stopped=$(date -u +%T)
+stopped=$(date +%s)
 must sandbox stop-broker 2
 exit_status status >/dev/null
 since=$(sed -nE 's/.*Broker 2 is down since ([0-9:]{8}).*/\1/p' "$scratch/answer.log")
-ok 'an old state node does not date a stop' test -n "$since" -a ! "$since" \< "$stopped"
+delay=$((($(date -u -d "${since:?}" +%s) - stopped + 86400) % 86400)) # also across midnight
+ok 'an old state node does not date a stop' test "$delay" -lt 3600
 must sandbox start-broker 2
 
 console_start 160x50 --zookeeper "$KAFOPS_ZK" --view overview

@@ -19,5 +19,5 @@ given '{brokers: {"2": {up: false}}}'
 WAIT=40 ok 'a console that shows no groups reports the blocked group' wait_text '1 group'
 terminals_stop
 
-is 'one look shows the group as blocked' "$(answer_of '.items[] | [.group, .state]' groups | cut -c3-)" '["billing","blocked"]'
+is 'one reading shows the group as blocked' "$(answer_of '.items[] | [.group, .state]' groups | cut -c3-)" '["billing","blocked"]'
 done_testing

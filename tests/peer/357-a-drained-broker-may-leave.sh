@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# In ZooKeeper mode, a new look can't see a broker that has stopped without replicas. A console agrees.
+# In ZooKeeper mode, a new command can't see a broker that has stopped without replicas. A console agrees.
 
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -15,7 +15,7 @@ wait_text -E 'Log dirs +5$'
 given '{brokers: {"3": {up: false}}}'
 ok 'the overview notes that the empty broker has left' wait_text -E 'Brokers +4/4 +all up; broker 3 left, without replicas'
 ok '... and stays healthy' screen_has -E '(^| )HEALTHY'
-is '... as a new look does' "$(answer_of '.items[].status' status)" '0 "ok"'
+is '... as a new command does' "$(answer_of '.items[].status' status)" '0 "ok"'
 
 given '{brokers: {"4": {up: false}}}'
 ok 'a broker that stops with its replicas is a fault' wait_text 'Start broker 4'
