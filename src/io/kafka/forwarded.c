@@ -350,32 +350,47 @@ static mono_ms hangs_at(const struct forwarded *fw)
 	return (mono_ms){ mono_latest(fw->waits_since, fw->progressed).ms + limit };
 }
 
+static void park_probe(struct forwarded *fw)
+{
+	kconn_free(&fw->parked.conn);
+	fw->parked = (struct parked_probe){ .conn = fw->conn,
+		.broker = fw->broker,
+		.is_reused = fw->is_reused,
+		.call = call_queue_pop(&fw->sent) };
+	fw->parked.call.caller = NULL;
+	fw->conn = NULL;
+}
+
 /* Rule H3. An old cache can name a former controller for a moment, so the probe is kept. */
 static void change_controller(struct forwarded *fw, int32_t broker)
 {
-	struct parked_probe last = fw->parked;
-	bool returns = last.conn && last.broker == broker;
+	struct parked_probe resumed = { 0 };
 
-	if (returns || fw->sent.n > 0)
-		fw->parked = (struct parked_probe){ 0 };
-	if (fw->sent.n > 0) {
-		fw->parked = (struct parked_probe){ .conn = fw->conn,
-			.broker = fw->broker,
-			.is_reused = fw->is_reused,
-			.call = call_queue_pop(&fw->sent) };
-		fw->parked.call.caller = NULL;
-		fw->conn = NULL;
-		if (!returns)
-			kconn_free(&last.conn);
+	if (fw->parked.conn && fw->parked.broker == broker) {
+		resumed = fw->parked;
+		fw->parked.conn = NULL;
 	}
+	if (fw->sent.n > 0)
+		park_probe(fw);
 	kconn_free(&fw->conn);
 	fw->due.n = 0; /* the schedule has given up these calls */
 	fw->broker = broker;
-	if (!returns)
+	if (!resumed.conn)
 		return;
-	fw->conn = last.conn;
-	fw->is_reused = last.is_reused;
-	call_queue_push(&fw->sent, &last.call);
+	fw->conn = resumed.conn;
+	fw->is_reused = resumed.is_reused;
+	call_queue_push(&fw->sent, &resumed.call);
+}
+
+/* kafops doesn't read its socket, and the broker may have dropped it by now. */
+static bool is_parked_probe_lost(const struct forwarded *fw)
+{
+	const struct klink *link = klink_find(fw->kc, fw->parked.broker);
+
+	/* ZooKeeper names no former controller, so this broker would return by a new election. */
+	if (!link || link->state != LINK_UP || fw->kc->needs.has_controller)
+		return true;
+	return mono_since(fw->kc->now, fw->parked.call.sent) >= PROBE_REST_LEAST_MS;
 }
 
 /* Rule H10. */
@@ -388,7 +403,7 @@ static void repeat_dropped_probe(struct forwarded *fw)
 
 	if (needs->has_controller)
 		fw->term = needs->controller_term;
-	if (mono_since(fw->kc->now, fw->parked.call.sent) >= PROBE_REST_LEAST_MS)
+	if (fw->parked.conn && is_parked_probe_lost(fw))
 		kconn_free(&fw->parked.conn);
 	if (fw->kc->is_kraft || fw->sent.n == 0)
 		return;

@@ -69,6 +69,7 @@ static bool was_last(const struct schedule *sched, const struct polled_broker *b
 enum preference {
 	PREFER_BOOTSTRAP,
 	PREFER_OUTVOTED,
+	PREFER_OUTVOTED_SOURCE,
 	PREFER_ANY,
 	PREFER_AGREED,
 	PREFER_LAST,
@@ -86,7 +87,7 @@ static enum preference preference(const struct schedule *sched, const struct pol
 	if (br->id == sched->source.next)
 		return PREFER_NEXT;
 	if (br->outvoted.ms)
-		return PREFER_OUTVOTED;
+		return br->id == sched->source.id ? PREFER_OUTVOTED_SOURCE : PREFER_OUTVOTED;
 	if (target_is_trusted_controller(sched, br))
 		return PREFER_CONTROLLER;
 	if (was_last(sched, br))
