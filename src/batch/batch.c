@@ -535,6 +535,8 @@ static bool finish_reading(struct answer *an, struct readings *rs, const struct 
 	bool has_lost_brokers = asked_has_failed(&an->asking.brokers) && !asked_has_failed(&earlier->brokers);
 	bool has_found_controller = cluster_awaits_controller(before) && !cluster_is_stale(job->cl); /* rule G1 */
 
+	if (has_lost_brokers)
+		model_doubt_moves(session_model(rs->ss));
 	return (!has_lost_brokers || has_found_controller) && !asked_has_failed(&an->asking.zookeeper);
 }
 
@@ -583,10 +585,12 @@ static bool needs_reading(struct answer *an, struct readings *rs)
 	bool is_slow = mono_since(now, rs->last_begun) > opt->timeout / 3;
 	bool gets_more_time = is_slow && !opt->value[OPT_TIMEOUT] && an->job.begun.ms == rs->first_begun.ms;
 
-	if (!gets_more_time && mono_since(now, an->job.begun) + TRANSIENT_MS >= opt->timeout)
-		return false;
 	if (!transients_need_reading(&rs->found, an->job.cl, now, session_now(rs->ss)))
 		return false;
+	if (!gets_more_time && mono_since(now, an->job.begun) + TRANSIENT_MS >= opt->timeout) {
+		model_doubt_moves(session_model(rs->ss));
+		return false;
+	}
 	if (gets_more_time)
 		an->job.begun = now;
 	return true;

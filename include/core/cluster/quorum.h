@@ -83,8 +83,6 @@ bool voter_is_lost(const struct voter *voter);
 bool voter_is_observer(const struct quorum *quorum, const struct voter *voter);
 /* A broker with a lower applied offset lags behind this answer. */
 int64_t quorum_least_offset(const struct quorum *quorum);
-/* The broker's offset is lower, by more than the ticks between the two answers. */
-bool kraft_is_behind(const struct kraft_facts *kraft);
 /* More than half of the voters have fetched within this time. */
 bool quorum_has_majority(const struct quorum *quorum, dur_ms within);
 /* Appends "controller 103 lost" for each. Returns how many are lost. */

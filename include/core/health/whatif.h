@@ -34,7 +34,6 @@ enum effect_kind {
 enum stop_doubt {
 	STOP_OTHER_CLUSTER, /* than the profile expects */
 	STOP_STALE,
-	STOP_LAGGING,      /* the KRaft broker that gives Metadata is behind the controllers */
 	STOP_UNREACHED,    /* no broker answers */
 	STOP_NO_QUORUM,    /* the controllers are unknown */
 	STOP_UNKNOWN_ID,   /* of no broker and no controller */

@@ -61,6 +61,8 @@ bool model_apply_part(struct model *md, struct event **pp) __attribute__((warn_u
  */
 enum { MODEL_CREATING_MS = 10000, MODEL_GRACE_MS = 2000 };
 void model_allow_grace(struct model *md);
+/* A command had no time to repeat its reading, so a replica that is out of sync may be moving. */
+void model_doubt_moves(struct model *md);
 void model_set_clock(struct model *md, mono_ms now);
 /* Ends the grace periods whose time is over. */
 void model_settle(struct model *md, wall_ms now);

@@ -63,11 +63,12 @@ void schedule_offset(struct schedule *sched, int32_t id, int64_t offset, mono_ms
 /* Omits the settings of each broker that can't change the state of a partition in this Metadata. */
 void schedule_omit_settings(struct schedule *sched, const struct metadata *md);
 /*
- * Takes quorum_least_offset of a request at `asked`, or 0 if the request has failed. If the first
- * Metadata is older, the first round waits STANDSTILL_MS for a broker that has this offset, and
- * requests Metadata again.
+ * Takes quorum_least_offset of a request at `asked`. If the first Metadata is older, the first
+ * round waits STANDSTILL_MS for a broker that has this offset, and requests Metadata again.
  */
 void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms asked, mono_ms now);
+/* Until the next answer of the quorum, no verdict waits for its confirmation. */
+void schedule_quorum_failed(struct schedule *sched);
 /* Takes the applied offset of a broker. False: the model doesn't need this answer. */
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
 /* For event.quiet_since, after schedule_applied. */

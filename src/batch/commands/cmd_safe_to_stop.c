@@ -226,12 +226,24 @@ static bool rechecks_unlisted(const struct batch_job *job)
 	return br->disks_asked.ms < stop->recheck_at.ms || awaits_metadata;
 }
 
+/* The source may be the only broker that lags, or that names a lost controller. */
+static bool may_find_other_source(const struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+
+	if (!behaviour_of(cl)->is_polled || cl->is_replayed || cl->n_links_up < 2)
+		return false;
+	return mono_since(job->mono, job->begun) < STANDSTILL_MS + TICK_LATE_MS;
+}
+
 /* Answers that can change the verdict are on their way. */
 static bool is_reading(const struct batch_job *job)
 {
 	const struct whatif *wi = &job->stop->wi;
 
-	if (wi->doubt.kind == STOP_STALE || wi->doubt.kind == STOP_UNREACHED)
+	if (wi->doubt.kind == STOP_STALE)
+		return may_find_other_source(job);
+	if (wi->doubt.kind == STOP_UNREACHED)
 		return false;
 	if (rechecks_unlisted(job) || wi->awaits_offsets)
 		return true;
@@ -240,8 +252,7 @@ static bool is_reading(const struct batch_job *job)
 	if (session_count_configs(job->world.ss, job).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
 		return true;
-	return wi->verdict == STOP_UNKNOWN &&
-		(wi->doubt.kind == STOP_PENDING || wi->doubt.kind == STOP_LAGGING);
+	return wi->verdict == STOP_UNKNOWN && wi->doubt.kind == STOP_PENDING;
 }
 
 static bool may_become_safe(const struct whatif *wi)
@@ -263,7 +274,7 @@ static void say_waiting(struct batch_job *job)
 	arena_clear(job->ar);
 }
 
-/* On a slow link, the first reading has used much of the default limit, so that counts again. */
+/* On a slow link, the first reading uses much of the default limit. So the limit starts again. */
 static mono_ms deadline_of(const struct batch_job *job)
 {
 	const struct options *opt = job->opt;
@@ -288,9 +299,10 @@ static void await_verdict(struct batch_job *job)
 			say_waiting(job);
 			has_said = true;
 		}
-		dur_ms turn =
-			awaits_caches(job) ? mono_since(job->stop->recheck_at, job->mono) : -1;
+		dur_ms turn = may_find_other_source(job) ? CACHE_LAG_MS : -1;
 
+		if (awaits_caches(job))
+			turn = mono_since(job->stop->recheck_at, job->mono);
 		if (!batch_wait(job, deadline, turn) || job->loop.signal)
 			return;
 	}

@@ -255,7 +255,13 @@ static const struct evidence pending = { GAP_PENDING, "reading the partitions ag
 
 bool cluster_awaits_rereading(const struct cluster *cl)
 {
-	return !cl->is_replayed && cluster_as_of(cl).ms < cl->doubt_ended_at.ms;
+	mono_ms as_of = cluster_as_of(cl);
+	bool needs_quorum = behaviour_of(cl)->has_quorum && cl->confirmation.is_required;
+
+	/* A reading from a broker that is still behind doesn't end the doubt. */
+	if (needs_quorum && cl->confirmation.as_of.ms < as_of.ms)
+		as_of = cl->confirmation.as_of;
+	return !cl->is_replayed && as_of.ms < cl->doubt_ended_at.ms;
 }
 
 /* Rules V4 and V5. */
@@ -324,8 +330,8 @@ mono_ms cluster_confirmed_as_of(const struct cluster *cl)
 {
 	mono_ms as_of = cluster_as_of(cl), confirmed = cl->confirmation.as_of;
 
-	if (behaviour_of(cl)
-			->has_quorum) /* only a question is confirmed, and rule Q6 finds a lag */
+	/* On KRaft, only a question is confirmed. Rule Q6 finds a lag. */
+	if (behaviour_of(cl)->has_quorum)
 		return as_of;
 	if (confirmed.ms && confirmed.ms + RECENT_MS < as_of.ms)
 		as_of.ms = confirmed.ms + RECENT_MS;

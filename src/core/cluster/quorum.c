@@ -41,15 +41,6 @@ int64_t quorum_least_offset(const struct quorum *quorum)
 	return quorum->high_watermark - 1 - USUAL_LAG_RECORDS;
 }
 
-bool kraft_is_behind(const struct kraft_facts *kraft)
-{
-	dur_ms apart = 0;
-
-	if (kraft->advanced.ms)
-		apart = dur_longer(mono_since(kraft->quorum_fact.seen, kraft->asked), 0);
-	return kraft->applied + apart / QUORUM_TICK_MS < quorum_least_offset(&kraft->quorum);
-}
-
 bool quorum_has_majority(const struct quorum *quorum, dur_ms within)
 {
 	size_t n = 0;

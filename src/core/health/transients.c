@@ -125,7 +125,7 @@ static void put_key(char key[KEY_MAX], const struct topic *tp, const struct part
 	str_printf(key, KEY_MAX, "%d %s", pt->id, tp->name);
 }
 
-/* Notes the listed moves. Returns how many of the last reading now look like a fault. */
+/* Records the listed moves. Returns how many moves of the last reading now look like a fault. */
 static size_t follow_moves(
 	struct transients *found, const struct transients *last, const struct cluster *cl)
 {

@@ -449,16 +449,14 @@ static void check_kraft(struct stop_survey *su)
 {
 	const struct kraft_facts *kraft = &su->cl->kraft;
 	bool is_refused = kraft->quorum_fact.know == KNOW_UNREADABLE && !kraft->is_quorum_silent;
-	struct whatif_doubt unknown = {
-		.kind = STOP_NO_QUORUM, .why = kraft->quorum_why, .is_lasting = is_refused
-	};
+	struct whatif_doubt unknown = { .kind = STOP_NO_QUORUM,
+		.why = kraft->quorum_why,
+		.is_lasting = kraft->quorum_fact.is_forbidden };
 
 	if (is_refused)
 		survey_gap(su, UNCHECKED_CONTROLLER, unknown);
 	else if (kraft->quorum_fact.know != KNOW_PRESENT)
 		survey_doubt(su, unknown);
-	if (kraft_is_behind(kraft))
-		doubt(su, STOP_LAGGING, BROKER_NONE, NULL);
 }
 
 /* Without a controller, the partitions of a stopped leader get no new one. */

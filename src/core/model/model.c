@@ -454,7 +454,6 @@ static void take_confirmation(struct model *md, const struct event *ev)
 
 static void begin_event(struct model *md, const struct event *ev)
 {
-	take_confirmation(md, ev);
 	md->seen = ev->seen_wall;
 	md->seen_mono = ev->seen;
 	md->source = ev->source;
@@ -474,6 +473,7 @@ bool model_apply_part(struct model *md, struct event **pp)
 	md->cl.facts_gen++;
 	if (!model_metadata_part(md, ev))
 		return false;
+	take_confirmation(md, ev); /* only now, because a console draws between the parts */
 	model_requests_settle(md);
 	model_history_due(md);
 	event_free(pp);
@@ -500,6 +500,7 @@ void model_apply(struct model *md, struct event *ev)
 {
 	md->cl.facts_gen++;
 	if (!is_old(md, ev) && !is_foreign(md, ev)) {
+		take_confirmation(md, ev);
 		begin_event(md, ev);
 		if (ev->source != SOURCE_BROKERS && ev->epoch > md->cl.zk.epoch)
 			begin_epoch(md, ev->epoch);

@@ -77,6 +77,12 @@ void model_grace_state(struct model *md, struct topic *tp, struct partition *pt)
 		pt->grace_until.ms = 0;
 }
 
+void model_doubt_moves(struct model *md)
+{
+	if (model_polls_moves(md))
+		md->cl.short_topic_at.ms = md->cl.reassigning_asked.ms + 1;
+}
+
 bool model_grace_awaits_moves(const struct model *md, const struct partition *pt)
 {
 	return model_polls_moves(md) && md->cl.reassigning_asked.ms < pt->state.seen.ms;

@@ -86,8 +86,7 @@ static void judge(struct model *md, mono_ms now)
 
 	if (standstill != md->cl.kraft.standstill)
 		md->bits |= CHG_CONN | CHG_CLUSTER;
-	/* Rule V5. A reading from a broker that is still behind doesn't end the doubt. */
-	if (has_ended || (cluster_awaits_rereading(&md->cl) && kraft_is_behind(&md->cl.kraft)))
+	if (has_ended) /* rule V5 */
 		md->cl.doubt_ended_at = now;
 	md->cl.kraft.standstill = standstill;
 }

@@ -259,6 +259,14 @@ static mono_ms first_report_of(const struct kclient *kc, int64_t offset)
 	return first;
 }
 
+static bool is_overtaken(const struct kclient *kc, int64_t offset)
+{
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (kc->links[i]->state == LINK_UP && kc->links[i]->applied > offset)
+			return true;
+	return false;
+}
+
 static void take_applied(const struct klink *ln, struct event *ev)
 {
 	struct kclient *kc = ln->kc;
@@ -269,21 +277,18 @@ static void take_applied(const struct klink *ln, struct event *ev)
 	}
 	ev->quiet_since = schedule_quiet_since(kc->polls);
 	ev->reached = first_report_of(kc, ev->u.number);
-	for (size_t i = 0; i < kc->n_links; i++)
-		ev->is_overtaken |= kc->links[i]->applied > ev->u.number;
+	ev->is_overtaken = is_overtaken(kc, ev->u.number);
 	kclient_emit(kc, ev);
 }
 
-/* `ev` is NULL if no answer has come. */
 static void take_quorum(struct kclient *kc, const struct event *ev)
 {
-	if (!ev || ev->know != KNOW_PRESENT) {
-		schedule_quorum(kc->polls, 0, (mono_ms){ 0 }, kc->now);
-		return;
-	}
 	mono_ms asked = { ev->seen.ms - ev->round_trip };
 
-	schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), asked, kc->now);
+	if (ev->know == KNOW_PRESENT)
+		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), asked, kc->now);
+	else
+		schedule_quorum_failed(kc->polls);
 }
 
 /* An answer with a doubt is no refusal, so its poll keeps its pace. */
@@ -673,7 +678,7 @@ static void take_forwarded_result(
 	} else if (kc->is_kraft) {
 		result->broker = BROKER_NONE; /* it only passes the request on */
 		if (kind == POLL_QUORUM)
-			take_quorum(kc, NULL);
+			schedule_quorum_failed(kc->polls);
 		schedule_answered(kc->polls, kind, BROKER_NONE, 0, !result->doubt, kc->now);
 		warn(kc, 1u << kind, result);
 	} else if (!ln || !schedule_is_open(kc->polls, kind, ln->id)) {

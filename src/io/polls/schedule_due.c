@@ -52,7 +52,7 @@ static dur_ms storm_rest(const struct slot *slot)
 	return dur_sooner(rest, slot->timer.wait);
 }
 
-/* A small answer is late because of the network or a queue. */
+/* A small answer costs the broker little. If it is late, the network or a queue is the cause. */
 static bool is_little_work(const struct schedule *sched, const struct slot *slot)
 {
 	return sched->kraft.is_on && slot->timer.bytes <= SMALL_ANSWER_BYTES;
@@ -105,7 +105,7 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 	if (slot->kind == POLL_PEER_METADATA && timer->sent.ms < doubted.ms)
 		return doubted;
 	if (slot == sched->kraft.quorum && !slot->is_refused && timer->sent.ms < sched->question.ms)
-		return sched->question;
+		return mono_latest(sched->question, (mono_ms){ timer->sent.ms + SLOW_ANSWER_MS });
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
 
 	if (due.ms && slot == sched->metadata && sched->times.is_alone && !slot->is_refused)

@@ -2,6 +2,7 @@
 /* Follows the KRaft log by a broker's applied offset: hints, standstills and lagging brokers. */
 #include "base/minmax.h"
 #include "core/cluster/behaviour.h"
+#include "core/cluster/quorum.h"
 #include "schedule_parts.h"
 
 enum { FULL_SOON_MS = 100 };
@@ -10,6 +11,12 @@ enum { HINT_BYTES_PER_S = 100 * 1000 }; /* for all brokers together */
 static bool is_offset_readable(const struct schedule *sched)
 {
 	return !sched->kraft.applied->is_refused && !sched->kraft.applied->is_given_up;
+}
+
+/* Its last query was neither refused nor lost. */
+static bool has_quorum(const struct schedule *sched)
+{
+	return !sched->kraft.quorum->is_refused && !sched->kraft.has_quorum_failed;
 }
 
 mono_ms kraft_due_early(const struct schedule *sched, const struct slot *slot)
@@ -27,12 +34,17 @@ mono_ms kraft_due_early(const struct schedule *sched, const struct slot *slot)
 	return sent.ms < sched->kraft.hinted.ms + CACHE_LAG_MS ? rested : (mono_ms){ 0 };
 }
 
-/* A login that may not query the quorum knows only by a tick that the controllers work. */
+/* Rule Q12. Without the quorum's answer, only a tick shows that the controllers work. */
 static bool awaits_tick(const struct schedule *sched)
 {
 	const struct hint *hint = &sched->kraft.hint;
+	const struct slot *quorum = sched->kraft.quorum;
+	bool has_failed_soon =
+		sched->kraft.has_quorum_failed && quorum->took < FORWARDED_DEADLINE_MS;
 
-	return sched->kraft.quorum->is_refused && !hint->has_stepped && is_offset_readable(sched) &&
+	if (hint->has_stepped || !is_offset_readable(sched))
+		return false;
+	return (quorum->is_refused || has_failed_soon) &&
 		mono_since(sched->kraft.asked, hint->stepped) < TICK_LATE_MS;
 }
 
@@ -101,19 +113,26 @@ bool kraft_drops_metadata(const struct schedule *sched, int32_t id)
 	return kraft_lacks_offset(sched, sched->metadata, id) || hint->offset < hint->newest;
 }
 
-/* A cache with this offset has all records of that time, because each tick is a record too. */
+/* Until when a cache with this offset has all records, apart from a broker's usual lag. */
 static mono_ms complete_until(const struct schedule *sched, int64_t offset)
 {
 	const struct known_offset *awaited = &sched->kraft.awaited;
+	const struct hint *hint = &sched->kraft.hint;
+	bool has_ticks =
+		hint->has_stepped && mono_since(awaited->seen, hint->stepped) < TICK_LATE_MS;
+
+	if (offset >= awaited->offset + USUAL_LAG_RECORDS)
+		return awaited->seen;
+	/* With ticks, each missing record is at most one tick of lag. Without, it has any age. */
 	int64_t n_missing = MAX(awaited->offset - offset, 0);
 
-	if (n_missing > awaited->seen.ms / QUORUM_TICK_MS)
+	if (!has_ticks || n_missing > awaited->seen.ms / QUORUM_TICK_MS)
 		return (mono_ms){ 0 };
 	return (mono_ms){ awaited->seen.ms - n_missing * QUORUM_TICK_MS };
 }
 
 /* Rule V11. */
-static void confirm_metadata(struct schedule *sched)
+static void update_confirmed(struct schedule *sched)
 {
 	mono_ms until = complete_until(sched, sched->kraft.metadata_offset);
 
@@ -122,7 +141,8 @@ static void confirm_metadata(struct schedule *sched)
 
 bool kraft_needs_confirmation(const struct schedule *sched)
 {
-	return !sched->kraft.quorum->is_refused && is_offset_readable(sched);
+	/* A command that reads once has rule Q5 instead. */
+	return has_quorum(sched) && is_offset_readable(sched) && !sched->once;
 }
 
 bool kraft_can_confirm(const struct schedule *sched)
@@ -146,7 +166,7 @@ void kraft_note_view(struct schedule *sched, struct slot *slot, mono_ms now)
 		slot->view = (struct known_offset){ sched->kraft.hint.offset, now };
 	if (slot == sched->metadata && !kraft_drops_metadata(sched, br->id)) {
 		sched->kraft.metadata_offset = br->applied.offset;
-		confirm_metadata(sched);
+		update_confirmed(sched);
 	}
 }
 
@@ -190,14 +210,49 @@ void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms asked
 	struct known_offset *awaited = &sched->kraft.awaited;
 	bool is_reached = sched->kraft.metadata_offset >= awaited->offset;
 
-	if (!sched->kraft.least.seen.ms && least_offset > 0)
+	sched->kraft.has_quorum_failed = false;
+	if (!sched->kraft.least.seen.ms)
 		sched->kraft.least = (struct known_offset){ least_offset, now };
-	/* No reading of a busy cluster would reach the latest answer. */
-	if (is_reached || awaited->seen.ms < sched->question.ms) {
-		awaited->offset = MAX(least_offset, 0);
-		awaited->seen = mono_latest(asked, sched->kraft.quorum->timer.sent);
+	/* In a busy cluster, no reading would reach an offset that rises with each answer. */
+	if (is_reached || awaited->seen.ms < sched->question.ms)
+		*awaited = (struct known_offset){ least_offset, asked };
+	update_confirmed(sched);
+}
+
+void schedule_quorum_failed(struct schedule *sched)
+{
+	sched->kraft.has_quorum_failed = true;
+}
+
+void kraft_compare_brokers(struct schedule *sched)
+{
+	struct known_offset *least = &sched->kraft.least, highest = *least;
+
+	if (has_quorum(sched) || schedule_is_first_over(sched))
+		return;
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+		struct known_offset usual = { br->applied.offset - USUAL_LAG_RECORDS,
+			br->applied.seen };
+
+		if (br->id != sched->kraft.source && usual.seen.ms > least->seen.ms &&
+			usual.offset > highest.offset)
+			highest = usual;
 	}
-	confirm_metadata(sched);
+	*least = highest;
+}
+
+/* Another broker had a higher offset long before the source was queried. */
+static bool is_left_behind(const struct schedule *sched, int64_t offset)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+
+		if (br->link == LINK_UP && br->applied.offset > offset &&
+			mono_since(sched->kraft.asked, br->applied.seen) > TICK_LATE_MS)
+			return true;
+	}
+	return false;
 }
 
 /* Tries the brokers in turn. When the time is over, the model reports the lag. */
@@ -225,6 +280,7 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 {
 	struct hint *hint = &sched->kraft.hint;
 	bool is_news = id != sched->kraft.source || offset != hint->offset || !hint->has_stepped;
+	bool ends_doubt = sched->once && sched->kraft.has_quorum_failed && awaits_tick(sched);
 
 	if (id != sched->kraft.source)
 		sched->kraft.chosen = now;
@@ -235,9 +291,15 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	/* Rule Q1. */
 	if (hint_take(hint, offset, now))
 		take_hint(sched, now);
+	update_confirmed(sched);
+	if (ends_doubt && hint->has_stepped) /* rule V5 needs a reading from after the doubt */
+		repeat_in_first_round(sched->metadata);
 	is_news |= mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS;
 	/* Rule Q2. */
-	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS)
+	bool stands_still =
+		mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS;
+
+	if (stands_still || is_left_behind(sched, offset))
 		target_prefer_next(sched, id, now);
 	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
 		seek_newer_view(sched, id, now);

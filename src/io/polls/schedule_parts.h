@@ -116,7 +116,8 @@ struct schedule {
 	struct {
 		bool is_on;
 		bool omits_settings;
-		bool has_dropped; /* the last Metadata; see kraft_drops_metadata */
+		bool has_dropped;       /* the last Metadata; see kraft_drops_metadata */
+		bool has_quorum_failed; /* its last query */
 		struct slot *applied, *quorum;
 		int32_t source; /* its applied offset is followed, and it gives Metadata */
 		int32_t preferred;
@@ -154,6 +155,12 @@ static inline bool is_bootstrap(const struct polled_broker *br)
 static inline bool has_metadata(const struct schedule *sched)
 {
 	return sched->metadata->is_first_over;
+}
+
+static inline void repeat_in_first_round(struct slot *slot)
+{
+	slot->is_first_over = slot->is_given_up = false;
+	slot->timer.due = (mono_ms){ 0 };
 }
 
 /* schedule_due.c */
@@ -214,6 +221,8 @@ mono_ms source_deadline(const struct schedule *sched);
 mono_ms kraft_needs_peers_at(const struct schedule *sched);
 /* After a hint of a change, or during a standstill. {0}: the poll keeps its pace. */
 mono_ms kraft_due_early(const struct schedule *sched, const struct slot *slot);
+/* Without the quorum's answer, the first round takes the highest offset of a broker. */
+void kraft_compare_brokers(struct schedule *sched);
 /* The first round needs another applied offset. */
 bool kraft_awaits_offset(const struct schedule *sched, bool is_metadata_open);
 /* The last answer was behind the quorum, and the broker has caught up since. */
@@ -223,7 +232,7 @@ bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, i
 /* The model drops this broker's Metadata, because it lags or kafops follows another broker. */
 bool kraft_drops_metadata(const struct schedule *sched, int32_t id);
 void kraft_note_view(struct schedule *sched, struct slot *slot, mono_ms now);
-/* False: this login or this server can't compare Metadata with the quorum. */
+/* False: the quorum can't confirm Metadata, for example because the login may not query it. */
 bool kraft_needs_confirmation(const struct schedule *sched);
 /* The last Metadata is too old for the question, and the source has newer records by now. */
 bool kraft_can_confirm(const struct schedule *sched);

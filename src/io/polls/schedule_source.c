@@ -75,12 +75,6 @@ bool source_queries(const struct schedule *sched, const struct polled_broker *br
 	return !sched->kraft.is_on && source_has_peer(sched, br->id);
 }
 
-static void repeat_in_first_round(struct slot *slot)
-{
-	slot->is_first_over = slot->is_given_up = false;
-	slot->timer.due = (mono_ms){ 0 };
-}
-
 /* True: the poll has the answer to a request from that time on. An older request is repeated. */
 static bool await_answer(struct slot *slot, mono_ms since)
 {
@@ -305,6 +299,20 @@ static int32_t find_newer(const struct schedule *sched, const struct cache_view 
 	return BROKER_NONE;
 }
 
+/* The source has had a different answer for a while, and this one has won no vote against it. */
+static bool repeats_old_view(
+	const struct schedule *sched, const struct polled_broker *br, const struct cache_view *view)
+{
+	const struct source_check *source = &sched->source;
+
+	if (br->id == source->next || !br->differs_since.ms || view->digest != br->view.digest)
+		return false;
+	if (view_is_newer(view, &source->view) || is_worse(br, &source->view))
+		return false;
+	return mono_since(br->compared, source->since) >= CACHE_SPREAD_MS &&
+		source->asked.ms > br->differs_since.ms;
+}
+
 /* True: the answer mustn't be used, and another one follows. */
 static bool replace_answer(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now)
@@ -318,6 +326,10 @@ static bool replace_answer(
 
 	if (id == source->id)
 		return switch_if_outvoted(sched, &view, sched->metadata->timer.sent, now);
+	if (repeats_old_view(sched, br, &view)) {
+		br->outvoted = now;
+		return true;
+	}
 	/* Without the last source, a second answer counts: a recreated topic also lowers the
 	 * epochs. */
 	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id));
@@ -346,11 +358,20 @@ bool schedule_drop_if_old(
 	return true;
 }
 
+/* The source's controller has refused the probe. An earlier answer may name its predecessor. */
+static bool has_answered_since_refusal(const struct schedule *sched, const struct polled_broker *br)
+{
+	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
+
+	if (probe->n_not_controller == 0 || probe->not_controller != sched->source.controller)
+		return false;
+	return br->compared.ms >= probe->not_controller_at.ms;
+}
+
 /* Rule S5. The source's cache is old, or can't be read again, and this peer knows a successor. */
 static bool knows_successor(const struct schedule *sched, const struct polled_broker *br)
 {
 	const struct source_check *source = &sched->source;
-	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
 
 	if (br->view.controller < 0 || br->view.controller == source->controller)
 		return false;
@@ -358,11 +379,7 @@ static bool knows_successor(const struct schedule *sched, const struct polled_br
 		return false;
 	if (br->outvoted.ms && !view_is_newer(&br->view, &source->view))
 		return false;
-	bool has_resigned =
-		probe->n_not_controller > 0 && probe->not_controller == source->controller;
-
-	/* An earlier answer may name a predecessor. */
-	if (has_resigned && br->compared.ms >= probe->not_controller_at.ms)
+	if (has_answered_since_refusal(sched, br))
 		return true;
 	if (source->id != BROKER_NONE && !can_answer(target_find(sched, source->id)))
 		return true;
@@ -445,7 +462,7 @@ void schedule_peer_metadata(
 	struct cache_view view = view_of(md, source);
 	bool is_known = br->differs_since.ms && view.digest == br->view.digest;
 	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS &&
-		!view_is_newer(&view, &source->view);
+		!view_is_newer(&view, &source->view) && !has_answered_since_refusal(sched, br);
 
 	br->view = view;
 	br->omits_controller = !metadata_lists_broker(md, source->controller);
@@ -678,6 +695,7 @@ void source_update(struct schedule *sched, mono_ms now)
 			sched->brokers[i]->useless_as_peer.ms = 0;
 	if (sched->kraft.is_on) {
 		choose_peers(sched);
+		kraft_compare_brokers(sched);
 	} else {
 		follow_successor(sched, now);
 		update_peers(sched);

@@ -341,8 +341,6 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 			"Check the profile's servers and its cluster-id." };
 	case STOP_STALE:
 		return (struct doubt_text){ "The data may be old", "Try again when it is live." };
-	case STOP_LAGGING:
-		return (struct doubt_text){ "The brokers lag behind the controllers", again };
 	case STOP_UNREACHED:
 		return (struct doubt_text){
 			"No broker answers, so a dead broker may still look in sync",

@@ -170,6 +170,7 @@ class Quorum:
     observers: dict[int, Follower] = default({})
     writes: bool = True  # if not, the applied offset stands
     ticks: bool = True  # the leader writes two records per second, also when nothing changes
+    records_per_tick: int = 1  # more in a busy cluster; they are spread evenly
     applied: int = None  # replaces the applied offset
 
 

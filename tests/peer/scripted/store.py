@@ -112,8 +112,9 @@ class Store:
     def _write_records(self):
         """Follows the state as the metadata log would."""
         quorum = self._cluster.quorum
-        n_ticks = int((time.monotonic() + self.clock.leaped - self._ticked) / TICK_SECONDS)
-        self._ticked += n_ticks * TICK_SECONDS
+        interval = TICK_SECONDS / quorum.records_per_tick
+        n_ticks = int((time.monotonic() + self.clock.leaped - self._ticked) / interval)
+        self._ticked += n_ticks * interval
         if not quorum.writes or self._cluster.controller_hangs:
             return
         if quorum.ticks:

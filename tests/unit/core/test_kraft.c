@@ -109,7 +109,6 @@ static void a_late_offset_is_no_standstill_and_no_lag(void **unused)
 	assert_int_equal(apply(event_at(EV_APPLIED, "no answer yet", 3600)), STANDSTILL_NONE);
 	for (dur_ms at = 4000; at < 9000; at += 1000)
 		assert_int_equal(quorum(at, 98 + at / 500, 0), STANDSTILL_NONE);
-	assert_false(kraft_is_behind(&model_cluster(model)->kraft));
 	assert_int_equal(applied(9000, 101), STANDSTILL_BROKER);
 }
 

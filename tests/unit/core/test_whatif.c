@@ -82,15 +82,15 @@ static struct event *event_now(enum event_kind kind)
 	return event_of_broker(kind, 4, NULL, (mono_ms){ fx->at }, fixture_now(fx));
 }
 
-/* Controllers 1, 2 and `third`; 1 leads. The broker is `behind` records behind them. */
-static void quorum(struct voter third, int64_t behind)
+/* Controllers 1, 2 and `third`; 1 leads. */
+static void quorum(struct voter third)
 {
 	struct voter voters[] = { { 1, 0, 0 }, { 2, 0, 400 }, third };
 	struct link_info link = { .state = LINK_UP, .is_kraft = true };
 	struct event *ev = event_now(EV_APPLIED);
 
 	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
-	ev->u.number = 1000 - behind;
+	ev->u.number = 1000;
 	model_apply(fx->md, ev);
 	ev = event_now(EV_QUORUM);
 	ev->u.quorum = (struct quorum){ 1, 1, 1001, .voters = mem_dup(voters, sizeof(voters)),
@@ -101,7 +101,7 @@ static void quorum(struct voter third, int64_t behind)
 static void with_kraft(struct voter third)
 {
 	alone("", "says a 0 leader=4 replicas=4,3,2 isr=4,3,2");
-	quorum(third, 0);
+	quorum(third);
 }
 
 /* "wait: a under-min-isr 1>3 [3]". A "!" marks a lasting effect. */
@@ -337,9 +337,9 @@ static void the_quorum_keeps_a_majority_of_caught_up_controllers(void **unused)
 	assert_string_equal(stopping("103"), "safe");
 	assert_string_equal(stopping("1"), "safe: __cluster_metadata leader-moves 1>-1 [2,103]");
 	assert_string_equal(stopping("1,103"), "never: __cluster_metadata quorum-lost! 1>-1 [2]");
-	quorum((struct voter){ 103, 5000, 0 }, 0);
+	quorum((struct voter){ 103, 5000, 0 });
 	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
-	quorum((struct voter){ 103, 0, 2000 }, 0);
+	quorum((struct voter){ 103, 0, 2000 });
 	assert_string_equal(stopping("1"), "wait: __cluster_metadata quorum-lost 1>-1 [2]");
 	question.since = (mono_ms){ 0 };
 	assert_string_equal(stopping("103"), "safe");
@@ -358,17 +358,10 @@ static void a_voter_must_have_fetched_since_the_question(void **unused)
 	with_kraft((struct voter){ 103, 0, 900 });
 	fixture_said(fx, "lives 1 2 3 4\nmetadata 4 all");
 	question.since.ms = fx->at - 1000;
-	quorum((struct voter){ 103, 0, 900 }, 0);
+	quorum((struct voter){ 103, 0, 900 });
 	assert_unknown("2", STOP_PENDING);
-	quorum((struct voter){ 103, 0, 100 }, 0);
+	quorum((struct voter){ 103, 0, 100 });
 	assert_string_equal(stopping("2"), "safe");
-}
-
-static void a_broker_that_lags_behind_the_controllers_proves_nothing(void **unused)
-{
-	alone("", "says a 0 leader=4 replicas=4,3,2 isr=4,3,2");
-	quorum((struct voter){ 103, 0, 400 }, 50);
-	assert_unknown("3", STOP_LAGGING);
 }
 
 static void a_kraft_move_can_end_without_a_kept_replica(void **unused)
@@ -377,7 +370,7 @@ static void a_kraft_move_can_end_without_a_kept_replica(void **unused)
 	fixture_said(fx,
 		"reassigns a 0 replicas=3,4,2,1 adding=4 removing=2,1\nreassigning 4\n"
 		"lives 1 2 3 4\nsays a 0 leader=2 replicas=3,4,2,1 isr=3,2,1\nmetadata 4 all");
-	quorum((struct voter){ 103, 0, 400 }, 0);
+	quorum((struct voter){ 103, 0, 400 });
 	assert_string_equal(stopping("3"), "never: a under-min-isr! 2>2 [2,1]");
 	assert_string_equal(stopping("4"), "safe: a move-stalls 2>2 [3,2,1]");
 }
@@ -513,6 +506,16 @@ static void a_verdict_waits_until_other_brokers_have_confirmed_its_metadata(void
 	assert_true(str_starts(stopping("2"), "safe"));
 }
 
+static void a_broker_that_lags_behind_the_controllers_proves_nothing(void **unused)
+{
+	question.since.ms = fx->at;
+	with_kraft((struct voter){ 103, 0, 0 });
+	confirm((struct confirmation){ .as_of.ms = question.since.ms - 1 });
+	assert_unknown("3", STOP_PENDING);
+	confirm((struct confirmation){ .as_of = question.since });
+	assert_true(str_starts(stopping("3"), "safe"));
+}
+
 static void a_late_confirmation_makes_the_data_look_older(void **unused)
 {
 	alone("2.8", IN_SYNC);
@@ -532,7 +535,7 @@ static void a_migration_to_kraft_ends_the_wait_for_a_confirmation(void **unused)
 	alone("2.8", IN_SYNC);
 	confirm((struct confirmation){ .as_of.ms = 1 });
 	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
-	quorum((struct voter){ 103, 0, 400 }, 0);
+	quorum((struct voter){ 103, 0, 400 });
 	assert_false(question.cl->confirmation.is_required);
 }
 
@@ -547,6 +550,20 @@ static void a_source_that_is_being_replaced_proves_no_lost_controller(void **unu
 	confirm((struct confirmation){ .is_source_changing = true });
 	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_OLD_CACHE);
 	confirm((struct confirmation){ .is_source_changing = false });
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
+}
+
+static void a_crash_after_the_reading_proves_no_lost_controller(void **unused)
+{
+	struct link_info link = { .state = LINK_FAILED, .error = "closed" };
+
+	alone("2.8", IN_SYNC);
+	link.last_answer.ms = fx->at;
+	fixture_said(fx, "asked");
+	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_OLD_CACHE);
+	fx->at += 1000;
+	fixture_said(fx, "lives 1 2 3 4\n" IN_SYNC "\nmetadata 1 all controller=4");
 	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
 }
 
@@ -575,6 +592,7 @@ UNIT_MAIN()
 		TEST(a_late_confirmation_makes_the_data_look_older),
 		TEST(a_migration_to_kraft_ends_the_wait_for_a_confirmation),
 		TEST(a_source_that_is_being_replaced_proves_no_lost_controller),
+		TEST(a_crash_after_the_reading_proves_no_lost_controller),
 		TEST(new_brokers_with_old_leaders_prove_nothing),
 		TEST(one_of_three_replicas_can_stop_and_two_never),
 		TEST(a_replica_that_is_out_of_sync_is_worth_waiting_for),

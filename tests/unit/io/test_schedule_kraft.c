@@ -211,7 +211,7 @@ static void the_quorum_confirms_a_current_source_with_one_reading(void **state)
 	mono_ms asked = ask(sim);
 
 	assert_false(is_confirmed(sim, asked));
-	run(sim, 200, 0);
+	run(sim, 400, 0);
 	assert_true(is_confirmed(sim, asked));
 	assert_int_equal(sim->sent[POLL_METADATA], 1);
 }
@@ -234,7 +234,7 @@ static void a_source_whose_offset_is_late_is_confirmed_only_after_it_has_caught_
 	assert_true(is_confirmed(sim, asked));
 }
 
-static void a_failed_query_of_the_quorum_holds_no_verdict_back(void **state)
+static void a_failed_query_suspends_the_confirmation_until_the_next_answer(void **state)
 {
 	struct simulation *sim = *state;
 
@@ -243,8 +243,10 @@ static void a_failed_query_of_the_quorum_holds_no_verdict_back(void **state)
 
 	run(sim, 200, 0);
 	assert_false(is_confirmed(sim, asked));
-	schedule_quorum(sim->sched, 0, (mono_ms){ 0 }, sim->now);
-	assert_true(is_confirmed(sim, asked));
+	schedule_quorum_failed(sim->sched);
+	assert_false(schedule_confirmation(sim->sched).is_required);
+	schedule_quorum(sim->sched, log_end(sim) + 10, sim->now, sim->now);
+	assert_false(is_confirmed(sim, asked));
 }
 
 static void a_broker_that_is_ahead_replaces_one_whose_offset_stops(void **state)
@@ -322,7 +324,7 @@ UNIT_MAIN()
 		TEST(a_question_gets_another_reading_if_its_broker_was_left_meanwhile),
 		TEST(the_quorum_confirms_a_current_source_with_one_reading),
 		TEST(a_source_whose_offset_is_late_is_confirmed_only_after_it_has_caught_up),
-		TEST(a_failed_query_of_the_quorum_holds_no_verdict_back),
+		TEST(a_failed_query_suspends_the_confirmation_until_the_next_answer),
 		TEST(a_broker_that_is_ahead_replaces_one_whose_offset_stops),
 		TEST(a_small_cluster_with_late_answers_is_read_each_second),
 		TEST(a_broker_whose_offset_stops_is_replaced),
