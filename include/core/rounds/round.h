@@ -16,7 +16,7 @@
 struct round_limits {
 	size_t groups;      /* named groups and those with members come first; 0: no limit */
 	size_t tails;       /* if more groups are due, no tail is read; 0: no limit */
-	dur_ms ages;        /* search the ages of all groups, this long; 0: only of a few */
+	dur_ms ages;        /* search all ages this long, and then a few as long; 0: only a few */
 	size_t narrow_from; /* with so many partitions, rounds may be narrow; 0: never */
 };
 

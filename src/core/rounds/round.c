@@ -304,9 +304,12 @@ static void query_searches(struct next_step *ns, const struct traffic_round *rou
 	dur_ms lasted = ns->tr->answered.ms - ns->tr->begun.ms;
 	bool is_late = round->limits.ages > 0 && lasted > round->limits.ages;
 	size_t n = is_late && round->n_searches > SEARCHES_MAX ? SEARCHES_MAX : round->n_searches;
-	int n_probes = n * PROBES_AT_ONCE <= SEARCHES_MAX ? PROBES_AT_ONCE : 1;
+	int n_probes = !is_late && n * PROBES_AT_ONCE <= SEARCHES_MAX ? PROBES_AT_ONCE : 1;
 	struct bracket br;
 
+	/* The command must print the lags within its time limit. */
+	if (is_late && lasted > 2 * round->limits.ages)
+		return;
 	for (size_t i = 0; i < n; i++) {
 		const struct partition_log *log = round->searches[i]->log;
 
