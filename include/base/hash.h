@@ -32,4 +32,15 @@ static inline uint64_t hash_text(uint64_t hash, const char *text)
 	return text != NULL ? hash_bytes(hash, text, strlen(text) + 1) : hash_int(hash, -1);
 }
 
+/*
+ * Prepares a hash for a sum, which ignores the order of its terms. FNV-1a alone is nearly linear in
+ * the last number, so the sums for 1, 2 and for 0, 3 would be equal. This is the end of splitmix64.
+ */
+static inline uint64_t hash_term(uint64_t hash)
+{
+	hash = (hash ^ (hash >> 30)) * UINT64_C(0xbf58476d1ce4e5b9);
+	hash = (hash ^ (hash >> 27)) * UINT64_C(0x94d049bb133111eb);
+	return hash ^ (hash >> 31);
+}
+
 #endif

@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "io/polls/pace.h"
 
+#include "base/hash.h"
+
 enum { JITTER_PERCENT = 10, QUIET_MAX_MS = 5 * 60 * 1000 };
 
 /* A number from 0 to `most`, by splitmix64. */
 static dur_ms random_up_to(dur_ms most, uint64_t *seed)
 {
-	uint64_t z = (*seed += UINT64_C(0x9e3779b97f4a7c15));
-
-	z = (z ^ (z >> 30)) * UINT64_C(0xbf58476d1ce4e5b9);
-	z = (z ^ (z >> 27)) * UINT64_C(0x94d049bb133111eb);
-	return (dur_ms)((z ^ (z >> 31)) % (uint64_t)(most + 1));
+	*seed += UINT64_C(0x9e3779b97f4a7c15);
+	return (dur_ms)(hash_term(*seed) % (uint64_t)(most + 1));
 }
 
 dur_ms pace_jitter(dur_ms wait, uint64_t *seed)

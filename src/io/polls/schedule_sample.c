@@ -19,7 +19,7 @@ static uint64_t digest_of_topic(const struct md_topic *mt)
 		uint64_t head = hash_int(hash_int(HASH_START, mp->partition), mp->leader);
 
 		for (uint32_t k = 0; k < mp->n_isr; k++)
-			digest += hash_int(hash_int(head, mp->isr[k]), mp->n_replicas);
+			digest += hash_term(hash_int(hash_int(head, mp->isr[k]), mp->n_replicas));
 	}
 	return digest;
 }
@@ -62,7 +62,8 @@ static void add_to_bucket(struct cache_view *view, const struct md_topic *mt)
 	uint64_t name = hash_text(HASH_START, mt->name);
 	struct topic_bucket *bucket = &view->buckets[name % TOPIC_BUCKETS];
 
-	bucket->shape += hash_bytes(hash_int(name, mt->n_partitions), mt->id, sizeof(mt->id));
+	bucket->shape +=
+		hash_term(hash_bytes(hash_int(name, mt->n_partitions), mt->id, sizeof(mt->id)));
 	for (uint32_t i = 0; i < mt->n_partitions; i++)
 		bucket->epochs += mt->partitions[i].leader_epoch;
 }
@@ -75,7 +76,7 @@ struct cache_view view_of(const struct metadata *md, const struct source_check *
 
 	view.n_brokers = md->n_brokers;
 	for (uint32_t i = 0; i < md->n_brokers; i++)
-		view.digest += hash_int(head, md->brokers[i].id);
+		view.digest += hash_term(hash_int(head, md->brokers[i].id));
 	for (uint32_t i = 0; i < md->n_topics; i++) {
 		const struct md_topic *mt = &md->topics[i];
 

@@ -24,7 +24,7 @@ static uint64_t hash_if_lagging(
 		return 0;
 	uint64_t of_partition = hash_int(hash_text(HASH_START, mt->name), mp->partition);
 
-	return hash_int(of_partition, mp->replicas[at]) | 1;
+	return hash_term(hash_int(of_partition, mp->replicas[at])) | 1;
 }
 
 static void add_topic(struct short_isrs *known, const struct md_topic *mt)

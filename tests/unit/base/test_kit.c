@@ -68,6 +68,26 @@ static void a_set_has_each_string_once_and_sorted(void **state)
 	assert_int_equal(set.n, 0);
 }
 
+static uint64_t sum_of_pair(int first, int second)
+{
+	return hash_term(hash_int(HASH_START, first)) + hash_term(hash_int(HASH_START, second));
+}
+
+static void different_pairs_of_brokers_have_different_sums(void **state)
+{
+	enum { BROKERS = 12 };
+
+	for (int pair = 0; pair < BROKERS * BROKERS; pair++) {
+		for (int other = 0; other < pair; other++) {
+			bool is_reversed = other == pair % BROKERS * BROKERS + pair / BROKERS;
+			uint64_t sum = sum_of_pair(pair / BROKERS, pair % BROKERS);
+
+			assert_int_equal(
+				sum == sum_of_pair(other / BROKERS, other % BROKERS), is_reversed);
+		}
+	}
+}
+
 static void the_hash_is_fnv_1a_and_keeps_texts_apart(void **state)
 {
 	assert_int_equal(hash_bytes(HASH_START, "foobar", 6), UINT64_C(0x85944171f73967e8));
@@ -93,6 +113,7 @@ UNIT_MAIN()
 		cmocka_unit_test(an_array_keeps_its_elements_while_it_grows),
 		cmocka_unit_test(inserting_and_removing_keep_the_order),
 		cmocka_unit_test(a_set_has_each_string_once_and_sorted),
+		cmocka_unit_test(different_pairs_of_brokers_have_different_sums),
 		cmocka_unit_test(the_hash_is_fnv_1a_and_keeps_texts_apart),
 		cmocka_unit_test(never_is_neither_the_earliest_nor_the_latest_time),
 	};
