@@ -548,7 +548,9 @@ static bool read_again(struct answer *an, struct readings *rs)
 	mono_ms from = behaviour_of(an->job.cl)->is_polled ? cluster_as_of(an->job.cl) : rs->last_begun;
 
 	/* Rule G7. */
-	while (batch_wait(&an->job, (mono_ms){ from.ms + TRANSIENT_MS }, -1))
+	mono_ms after_list = { an->job.cl->reassigning_fact.seen.ms + CACHE_LAG_MS };
+
+	while (batch_wait(&an->job, mono_latest((mono_ms){ from.ms + TRANSIENT_MS }, after_list), -1))
 		continue;
 	if (an->job.loop.signal)
 		return false;

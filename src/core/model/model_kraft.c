@@ -121,7 +121,9 @@ void model_applied(struct model *md, struct event *ev)
 		quorum_is_current(kraft, ev->seen) && ev->u.number > kraft->latest.offset;
 
 	if (has_left_standstill)
-		kraft->is_shared |= ev->u.number == kraft->applied && !ev->is_overtaken;
+		kraft->is_shared |= ev->u.number == kraft->applied;
+	if (ev->is_overtaken && ev->u.number == kraft->newest)
+		kraft->is_shared = false;
 	kraft->broker = ev->id;
 	kraft->applied = ev->u.number;
 	kraft->asked.ms = ev->seen.ms - ev->round_trip;

@@ -71,7 +71,9 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 	/* Rule Q4. */
 	if (sent.ms < asked.ms || (asked.ms && can_repeat) || kraft_can_confirm(sched))
 		return is_little_work(sched, slot) ? sent : due;
-	if (sent.ms >= mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms)
+	bool has_sign = sent.ms < mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms;
+
+	if (!has_sign && !source_is_lost(sched))
 		return (mono_ms){ 0 };
 	dur_ms rest = dur_longer(storm_rest(slot) / EARLY_READS, SHORT_REST_MS);
 

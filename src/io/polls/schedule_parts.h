@@ -81,8 +81,9 @@ struct source_check {
 	mono_ms questioned; /* the first question that it doesn't answer */
 	struct cache_view view;
 	int32_t id, controller;
-	int32_t next;     /* gets that poll at once; or BROKER_NONE */
-	int32_t peers[2]; /* may be BROKER_NONE */
+	int32_t former_controller; /* the one that it named before; or BROKER_NONE */
+	int32_t next;              /* gets that poll at once; or BROKER_NONE */
+	int32_t peers[2];          /* may be BROKER_NONE */
 	struct poll_subjects sample;
 	bool compares_all; /* the sample is whole, so the peers list all their topics */
 	struct short_isrs short_isrs;
@@ -208,6 +209,8 @@ bool source_has_peer(const struct schedule *sched, int32_t id);
 bool source_queries(const struct schedule *sched, const struct polled_broker *br);
 /* The controller's broker has failed. It may have had a successor since the first Metadata. */
 void source_lose_controller(struct schedule *sched, bool was_connected, mono_ms now);
+/* It has failed or is silent, or another broker is about to replace it. */
+bool source_is_lost(const struct schedule *sched);
 bool source_is_unconfirmed(const struct schedule *sched);
 /* Until then, Metadata for a verdict waits for the other brokers; {0}: it waits for none. */
 mono_ms source_awaits_peers_until(const struct schedule *sched);

@@ -61,6 +61,15 @@ static void choose_peers(struct schedule *sched)
 	source->peers[1] = highest != source->peers[0] ? highest : BROKER_NONE;
 }
 
+bool source_is_lost(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+
+	if (!source->is_settled || source->id == BROKER_NONE || sched->kraft.is_on)
+		return false;
+	return source->next != BROKER_NONE || !can_answer(target_find(sched, source->id));
+}
+
 bool source_has_peer(const struct schedule *sched, int32_t id)
 {
 	const struct source_check *source = &sched->source;
@@ -255,7 +264,7 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 		br->view.n_lagging < own->n_lagging || br->view.n_brokers > own->n_brokers;
 
 	if (other == BROKER_NONE) /* rule S16 */
-		return br->id == own->controller && !hides_fault;
+		return br->id == own->controller && br->id == br->view.controller && !hides_fault;
 	if (!second || second->view.digest != br->view.digest)
 		return false;
 	if (second->differs_since.ms > asked.ms) /* rule S17 */
@@ -381,9 +390,12 @@ static bool knows_successor(const struct schedule *sched, const struct polled_br
 		return false;
 	if (has_answered_since_refusal(sched, br))
 		return true;
-	if (source->id != BROKER_NONE && !can_answer(target_find(sched, source->id)))
+	if (br->omits_controller)
 		return true;
-	return br->omits_controller;
+	if (can_answer(target_find(sched, source->controller)))
+		return false;
+	return br->view.controller != source->former_controller &&
+		can_answer(target_find(sched, br->view.controller));
 }
 
 /* BROKER_NONE: no peer knows a successor of the source's controller. */
@@ -462,7 +474,7 @@ void schedule_peer_metadata(
 	struct cache_view view = view_of(md, source);
 	bool is_known = br->differs_since.ms && view.digest == br->view.digest;
 	bool may_be_spreading = mono_since(br->compared, source->since) < CACHE_SPREAD_MS &&
-		!view_is_newer(&view, &source->view) && !has_answered_since_refusal(sched, br);
+		!view_is_newer(&view, &source->view);
 
 	br->view = view;
 	br->omits_controller = !metadata_lists_broker(md, source->controller);
@@ -479,8 +491,11 @@ void schedule_peer_metadata(
 		source->is_settled = false;
 		source->wait_from = now;
 	}
-	if (source->is_settled && may_be_spreading)
+	if (source->is_settled && may_be_spreading && !knows_successor(sched, br))
 		return;
+	/* Rule S8. A cache that lags passes through old states, and may agree by chance. */
+	if (id == source->controller && source->is_settled && view_is_newer(&source->view, &view))
+		br->outvoted = now;
 	if (is_known)
 		return;
 	br->differs_since = source->disputed = now;
@@ -564,6 +579,8 @@ void schedule_source_metadata(
 		return;
 	if (!source->is_settled && md->controller != source->controller)
 		repeat_in_first_round(&sched->cluster[POLL_REASSIGNING]);
+	if (is_first || md->controller != source->controller)
+		source->former_controller = is_first ? BROKER_NONE : source->controller;
 	source->controller = md->controller;
 	/* A verdict needs the controller's answer also for the topics outside the sample. */
 	if (is_first && judges && !source->compares_all && id != md->controller)

@@ -154,6 +154,9 @@ bool target_choose(const struct schedule *sched, const struct slot *slot, mono_m
 	const struct polled_broker *br =
 		goes_to_any(sched, slot) ? target_best(sched, now) : target_of(sched, slot);
 
+	/* Rule S20. */
+	if (slot->type->view == POLL_VIEW_KNOWN && source_is_lost(sched))
+		return false;
 	if (is_guarded(sched, slot) ? br && now.ms < br->throttled_until.ms
 				    : !br || !takes_requests(br, now) ||
 				kraft_lacks_offset(sched, slot, br->id))

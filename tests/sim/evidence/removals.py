@@ -62,6 +62,7 @@ REMOVALS = {
     "S17": never(SOURCE, "second->differs_since.ms > asked.ms"),
     "S18": never(SOURCE, "br->differs_since.ms && br->compared.ms >= source->questioned.ms"),
     "S19": always(SAMPLE, "source->compares_all || !source->judges"),
+    "S20": never(TARGET, "source_is_lost(sched)"),
     "Q1": without(KRAFT, "take_hint(sched, now)"),
     "Q2": never(KRAFT, "mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS"),
     "Q3": never(MODEL_KRAFT, "(ev->id != kraft->broker || kraft->applied < kraft->newest)"),

@@ -275,6 +275,30 @@ static void a_failed_source_is_followed_by_a_broker_that_has_agreed(void **state
 	}
 }
 
+static void after_a_failed_source_all_metadata_comes_before_a_part_of_it(void **state)
+{
+	enum { LARGE_BYTES = 10 * 1000 * 1000 };
+	struct simulation sim;
+	struct request next = { .kind = POLL_KINDS };
+
+	connect_all(&sim, false, 1u << POLL_TOPICS);
+	set_all_caches(&sim, (struct cache){ .controller = 0, .lists_fourth_broker = true });
+	run(&sim, 10000);
+	for (; next.kind != POLL_METADATA; sim.now.ms += STEP_MS)
+		if (schedule_next(sim.sched, sim.now, &next.kind, &next.id) &&
+			next.kind != POLL_METADATA)
+			answer(&sim, next.kind, next.id);
+	schedule_answered(sim.sched, POLL_METADATA, next.id, LARGE_BYTES, false, sim.now);
+	schedule_link(sim.sched, next.id, LINK_FAILED, sim.now);
+	mono_ms failed = sim.now;
+
+	for (next.kind = POLL_KINDS; next.kind != POLL_METADATA; sim.now.ms += STEP_MS)
+		if (schedule_next(sim.sched, sim.now, &next.kind, &next.id))
+			assert_int_not_equal(next.kind, POLL_TOPICS);
+	assert_in_range(mono_since(sim.now, failed), 0, 5000);
+	schedule_free(&sim.sched);
+}
+
 static void a_peer_that_knows_a_successor_replaces_a_silent_source_at_once(void **state)
 {
 	struct simulation sim;
@@ -506,6 +530,7 @@ UNIT_MAIN()
 		cmocka_unit_test(one_peer_outvotes_a_source_whose_controller_has_resigned),
 		cmocka_unit_test(one_peer_with_higher_epochs_is_newer_also_if_a_topic_was_created),
 		cmocka_unit_test(a_failed_source_is_followed_by_a_broker_that_has_agreed),
+		cmocka_unit_test(after_a_failed_source_all_metadata_comes_before_a_part_of_it),
 		cmocka_unit_test(a_peer_that_knows_a_successor_replaces_a_silent_source_at_once),
 		cmocka_unit_test(a_late_peer_confirms_nothing_until_it_counts_as_silent),
 		cmocka_unit_test(one_peer_with_an_old_fault_holds_no_confirmation_back),
