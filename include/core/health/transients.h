@@ -35,7 +35,8 @@ bool transients_hide_fault(const struct cluster *earlier, const struct cluster *
 bool controller_may_be_busy(const struct cluster *cl);
 /* No list of moves fits the Metadata, so a replica that is out of sync may just be a new one. */
 bool moves_may_count_as_under(const struct cluster *cl);
-/* Changes when the controller moves or deletes partitions, but not with an ISR alone. */
+/* Changes with the controller, and when it moves or deletes partitions. An ISR alone is no change.
+ */
 uint64_t controller_progress(const struct cluster *cl);
 
 #endif

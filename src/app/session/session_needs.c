@@ -196,7 +196,10 @@ static void need_evidence(
 	from = mono_latest(from, needs->question);
 	dur_ms age = mono_since(cl->now, mono_latest(from, cluster_as_of(cl)));
 
-	if (needs_have(declared, NEED_RECENT) && age > REFRESH_MS + 2 * reading)
+	/* Only a later answer shows that the brokers have filled their caches. */
+	bool needs_recent = needs_have(declared, NEED_RECENT) || cl->is_cache_partial;
+
+	if (needs_recent && age > REFRESH_MS + 2 * reading)
 		from = cl->now;
 	needs->metadata_from = from;
 }

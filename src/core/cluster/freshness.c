@@ -74,7 +74,7 @@ static bool awaits_other_source(
 		return true;
 	if (!controller || !cluster_broker_is_silent(cl, controller))
 		return false;
-	mono_ms heard = controller->link.last_answer;
+	mono_ms heard = mono_latest(controller->link.last_answer, cl->reassigning_asked);
 	bool is_watched = cl->asked_fact.know == KNOW_PRESENT && cl->asked_fact.seen.ms < heard.ms;
 	bool has_worked = cl->reassigning_fact.know == KNOW_PRESENT && !cl->lacks_controller;
 	bool has_crashed = has_worked && controller->link.state == LINK_FAILED &&

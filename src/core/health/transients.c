@@ -6,7 +6,8 @@
 #include "core/cluster/health.h"
 #include "core/problems/problems.h"
 
-enum { OLD_MS = 60000 }; /* long enough for clocks that differ */
+enum { OLD_MS = 60000 };      /* long enough for clocks that differ */
+enum { FAR_APART_MS = 3000 }; /* from Metadata to the list of moves */
 enum { KEY_MAX = ZNODE_NAME_MAX + UNITS_TEXT_MAX };
 
 static char in_set; /* only its address is used */
@@ -21,6 +22,8 @@ uint64_t controller_progress(const struct cluster *cl)
 {
 	uint64_t sum = 0;
 
+	if (!cluster_controller_may_be_random(cl))
+		sum = (uint64_t)cl->controller.broker << 48;
 	/* Any client can add a topic to ZooKeeper, but only the controller gives it a state. */
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
@@ -77,7 +80,12 @@ static size_t count_unlisted_moves(const struct cluster *cl)
 static bool may_show_ended_moves(const struct cluster *cl)
 {
 	dur_ms age = mono_since(cl->metadata_fact.seen, cl->asked_fact.seen);
+	bool is_far_apart =
+		mono_since(cl->reassigning_asked, cl->metadata_fact.seen) > FAR_APART_MS;
 
+	/* Rule G1 repeats no reading with a failed broker. */
+	if (age <= 0 && is_far_apart && cluster_has_failed_broker(cl))
+		return true;
 	return age <= cluster_cache_delay(cl) && count_unlisted_moves(cl) > 0;
 }
 

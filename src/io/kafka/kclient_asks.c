@@ -92,6 +92,14 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds)
 	}
 }
 
+static bool awaits_connection(const struct kclient *kc)
+{
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (kc->links[i]->has_lost_probe)
+			return true;
+	return klinks_find_map(kc, LINK_MAP_PENDING);
+}
+
 void kasks_settle(struct kclient *kc)
 {
 	/* A bootstrap server whose Metadata is unusable doesn't count. */
@@ -105,7 +113,7 @@ void kasks_settle(struct kclient *kc)
 	kasks_give_up(kc, NULL, schedule_give_up(kc->polls));
 	if (!schedule_is_first_over(kc->polls)) {
 		kc->is_asked_told = false;
-	} else if (!kc->is_asked_told && !klinks_find_map(kc, LINK_MAP_PENDING)) {
+	} else if (!kc->is_asked_told && !awaits_connection(kc)) {
 		kc->is_asked_told = kc->had_first_round = true;
 		kclient_emit(kc,
 			event_of_broker(EV_BROKERS_ASKED, BROKER_NONE,
@@ -362,7 +370,16 @@ bool kasks_is_held_by_controller(const struct klink *ln)
 void kasks_give_up_controller(struct klink *ln)
 {
 	schedule_answered(ln->kc->polls, POLL_REASSIGNING, ln->id, 0, true, ln->kc->now);
-	doubt_controller(ln->kc, POLL_REASSIGNING, ln->id, CONTROLLER_HANGS_TEXT);
+	ln->has_lost_probe = true;
+}
+
+void kasks_report_lost_probe(struct klink *ln)
+{
+	if (!ln->has_lost_probe)
+		return;
+	ln->has_lost_probe = false;
+	doubt_controller(ln->kc, POLL_REASSIGNING, ln->id,
+		ln->state == LINK_UP ? CONTROLLER_HANGS_TEXT : klink_why(ln));
 }
 
 static bool is_about_broker(enum poll_kind kind)

@@ -100,6 +100,8 @@ static void set_state(struct klink *ln, enum link_state state)
 	ln->state = (uint8_t)state;
 	ln->is_silent = false;
 	klink_tell(ln);
+	if (state != LINK_CONNECTING)
+		kasks_report_lost_probe(ln);
 }
 
 static bool is_at(const struct klink *ln, const struct broker_address *ad)

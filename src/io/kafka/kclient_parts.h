@@ -52,6 +52,7 @@ struct klink {
 	uint8_t state;            /* enum link_state */
 	uint8_t step;             /* as in struct link_info, like is_held */
 	bool is_held, was_tried;
+	bool has_lost_probe;      /* it connects again, to show that only its controller hangs */
 	bool is_unlisted;         /* a bootstrap server, as in schedule_unlisted */
 	bool is_alias;            /* its own Metadata lacks its address, as with a load balancer */
 	uint8_t map;              /* enum link_map */
@@ -214,6 +215,8 @@ mono_ms kasks_too_slow_at(const struct klink *ln);
 /* The link waits for the list of moves, much longer than for the broker's other answers. */
 bool kasks_is_held_by_controller(const struct klink *ln);
 void kasks_give_up_controller(struct klink *ln);
+/* After the next attempt to connect. If that has failed too, the whole broker is the cause. */
+void kasks_report_lost_probe(struct klink *ln);
 /* Keeps the error that helps most. */
 void kasks_note(struct kclient *kc, const struct err *err);
 

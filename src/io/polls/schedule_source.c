@@ -187,11 +187,13 @@ static uint32_t fewest_replicas(const struct md_topic *mt)
  * Such a partition has a live replica out of sync, and usually more replicas than another of its
  * topic. Rule G1 finds the other moves, but not after a broker has failed.
  */
-static size_t count_likely_moves(const struct metadata *md)
+static size_t count_likely_moves(const struct schedule *sched, const struct metadata *md)
 {
 	bool has_failure = has_offline_replica(md);
 	size_t n = 0;
 
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		has_failure |= !is_bootstrap(sched->brokers[i]) && !can_answer(sched->brokers[i]);
 	for (uint32_t t = 0; t < md->n_topics; t++) {
 		const struct md_topic *mt = &md->topics[t];
 		uint32_t usual = has_failure ? 0 : fewest_replicas(mt);
@@ -308,18 +310,32 @@ static int32_t find_newer(const struct schedule *sched, const struct cache_view 
 	return BROKER_NONE;
 }
 
-/* The source has had a different answer for a while, and this one has won no vote against it. */
-static bool repeats_old_view(
+/* A view of another broker than the source, which the epochs don't call older. */
+static bool seems_older(
 	const struct schedule *sched, const struct polled_broker *br, const struct cache_view *view)
 {
 	const struct source_check *source = &sched->source;
+	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
+	bool is_worse = view->n_lagging > source->view.n_lagging;
 
-	if (br->id == source->next || !br->differs_since.ms || view->digest != br->view.digest)
+	if (!source->is_settled || view->digest == source->view.digest)
 		return false;
-	if (view_is_newer(view, &source->view) || is_worse(br, &source->view))
+	if (view_is_newer(view, &source->view) || is_worse)
 		return false;
-	return mono_since(br->compared, source->since) >= CACHE_SPREAD_MS &&
-		source->asked.ms > br->differs_since.ms;
+	/* The source's last change may not have reached this cache yet. */
+	if (mono_since(sched->metadata->timer.sent, source->since) < SLOW_ANSWER_MS)
+		return true;
+	if (br->id == source->next)
+		return false;
+	bool has_controller =
+		can_answer(target_find(sched, source->controller)) && probe->n_not_controller == 0;
+
+	if (view->controller == source->former_controller && has_controller)
+		return true;
+	bool has_lost = br->differs_since.ms && source->asked.ms > br->differs_since.ms &&
+		mono_since(br->compared, source->since) >= CACHE_SPREAD_MS;
+
+	return has_lost && view->digest == br->view.digest;
 }
 
 /* True: the answer mustn't be used, and another one follows. */
@@ -335,8 +351,9 @@ static bool replace_answer(
 
 	if (id == source->id)
 		return switch_if_outvoted(sched, &view, sched->metadata->timer.sent, now);
-	if (repeats_old_view(sched, br, &view)) {
-		br->outvoted = now;
+	if (seems_older(sched, br, &view)) {
+		if (id != source->next)
+			br->outvoted = now;
 		return true;
 	}
 	/* Without the last source, a second answer counts: a recreated topic also lowers the
@@ -574,7 +591,7 @@ void schedule_source_metadata(
 	source->view = view;
 	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
-	source->n_moves = judges ? count_likely_moves(md) : 0;
+	source->n_moves = judges ? count_likely_moves(sched, md) : 0;
 	if (sched->kraft.is_on)
 		return;
 	if (!source->is_settled && md->controller != source->controller)
@@ -627,6 +644,15 @@ static void update_peers(struct schedule *sched)
 		source->confirmed = mono_latest(source->confirmed, as_of);
 }
 
+/* Only a former controller has refused the probe. */
+static bool has_unprobed_successor(const struct schedule *sched)
+{
+	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
+
+	return probe->n_not_controller > 0 && sched->controller != BROKER_NONE &&
+		sched->controller != probe->not_controller;
+}
+
 struct confirmation schedule_confirmation(struct schedule *sched)
 {
 	const struct source_check *source = &sched->source;
@@ -637,9 +663,11 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 		return (struct confirmation){ .is_required = kraft_needs_confirmation(sched),
 			.as_of = source->confirmed };
 	update_peers(sched);
+	bool has_next =
+		source->next != BROKER_NONE || find_peer_with_successor(sched) != BROKER_NONE;
+
 	return (struct confirmation){ .is_required = true,
-		.is_source_changing = source->next != BROKER_NONE ||
-			find_peer_with_successor(sched) != BROKER_NONE,
+		.is_source_changing = has_next || has_unprobed_successor(sched),
 		.as_of = source->confirmed };
 }
 
@@ -726,8 +754,11 @@ void source_update(struct schedule *sched, mono_ms now)
 	}
 	for (size_t i = 0; i < sched->n_brokers; i++)
 		confirm_unlisted(sched, sched->brokers[i]);
-	if (!can_answer(target_find(sched, source->next)))
+	if (source->next != BROKER_NONE && !can_answer(target_find(sched, source->next))) {
 		source->next = BROKER_NONE;
+		if (sched->once) /* the source has still lost its vote */
+			repeat_in_first_round(sched->metadata);
+	}
 	bool is_switching = source->next != BROKER_NONE && sched->metadata->is_open;
 
 	if (!is_switching && now.ms >= source_deadline(sched).ms)
