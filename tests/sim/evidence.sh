@@ -26,12 +26,15 @@ for seed in 10698 703312 22211 700955 702450 702870 704938 25293 28516 33458 384
     3807332 3807388 3808010 3808100 3810508 3813303 3814788 4004010 4104311 4107498 \
     4111138 4510728 4520255 4121998 4523295 4126171 4131325 \
     4133868 4134376 4134942 4532401 4126155 4537131 \
-    4539833 4142046 4142345 4543427 4547923 4555183 4156330 4161101 4562562 4162648; do
+    4539833 4142046 4142345 4543427 4547923 4555183 4156330 4161101 4562562 4162648 \
+    4167562 4583086 4583809 4183696 4184066; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
 # Two requests that need ZooKeeper are lost with the network, so kafops sends none for a minute.
 ok 'history 4119834 still gets its answer late' grep -q 'no answer when healthy' <(failures 1 4119834)
 # The only broker that is left has an old cache, which names a dead controller.
 ok 'history 4139370 still blames the controller' grep -q 'no working controller' <(failures 1 4139370)
+# The only broker that is left lags, and shows the stops of the others after they have returned.
+ok 'history 4179651 still repeats an event' grep -q 'the event broker-down' <(failures 1 4179651)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

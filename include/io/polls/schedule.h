@@ -129,6 +129,8 @@ void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms
 dur_ms schedule_quota_delay(const struct schedule *sched, int32_t id, mono_ms now);
 /* Makes Metadata due. False: the second time in a row, in the first round or without ZooKeeper. */
 bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
+/* After schedule_answered: the request has failed, and nothing shows that its broker works. */
+void schedule_unreached(struct schedule *sched, enum poll_kind kind);
 /* Returns ASK_* of the cluster's polls that are given up in the first round, each once. */
 unsigned schedule_give_up(struct schedule *sched);
 bool schedule_is_first_over(const struct schedule *sched);

@@ -6,6 +6,7 @@
 #include "batch/job.h"
 #include "batch/wait.h"
 #include "core/cluster/types/id_list.h"
+#include "core/health/transients.h"
 #include "core/pattern/pattern.h"
 #include "core/traffic/traffic.h"
 #include "view/brokers/whatif_consent.h"
@@ -17,13 +18,16 @@ static const char *const table_fields[] = { "topic", "partition=PART", "effect",
 	"next_leader=NEXT", "isr_after", "min_isr=MIN", "lasting", "accepted", NULL };
 
 enum { SCREEN_ROWS = 15 }; /* more rows can scroll the verdict away */
+enum { MOST_RECHECKS = 3 };
 
 struct stop_job {
 	struct stop_question question;
 	struct whatif wi;
-	struct whatif_text text; /* in wi.ar */
-	struct effect *rows;     /* those to print; wi owns them */
-	mono_ms recheck_at;      /* another answer has contradicted Metadata; {0}: none has */
+	struct whatif_text text;     /* in wi.ar */
+	struct effect *rows;         /* those to print; wi owns them */
+	mono_ms recheck_at;          /* another answer has contradicted Metadata; {0}: none has */
+	uint64_t rechecked_progress; /* controller_progress, when that was noticed */
+	int n_rechecks;
 };
 
 static void load(void *ctx, size_t at, struct value *values)
@@ -178,6 +182,17 @@ static bool awaits_caches(const struct batch_job *job)
 	return job->mono.ms < job->stop->recheck_at.ms;
 }
 
+/* A second topic may have been created or deleted during the last recheck. */
+static bool may_recheck(const struct batch_job *job)
+{
+	const struct stop_job *stop = job->stop;
+
+	if (stop->n_rechecks == 0)
+		return true;
+	return stop->n_rechecks < MOST_RECHECKS &&
+		controller_progress(job->cl) != stop->rechecked_progress;
+}
+
 static void ask_again(struct batch_job *job)
 {
 	struct stop_job *stop = job->stop;
@@ -187,8 +202,11 @@ static void ask_again(struct batch_job *job)
 	batch_date_answer(job);
 	whatif_update(&stop->wi, &stop->question);
 	/* Rule V9. */
-	if ((stop->wi.doubt.kind == STOP_UNLISTED || misses_topic(job)) && !stop->recheck_at.ms)
+	if ((stop->wi.doubt.kind == STOP_UNLISTED || misses_topic(job)) && may_recheck(job)) {
 		stop->recheck_at.ms = job->mono.ms + CACHE_LAG_MS;
+		stop->rechecked_progress = controller_progress(job->cl);
+		stop->n_rechecks++;
+	}
 	mono_ms recheck = awaits_caches(job) ? (mono_ms){ 0 } : stop->recheck_at;
 	mono_ms awaited = whatif_awaits_metadata_from(&stop->wi, &stop->question);
 	bool advises_restart = whatif_offers_consent(&stop->wi) && job->opt->output != OUTPUT_JSON;

@@ -702,6 +702,8 @@ static void take_forwarded_result(
 		event_free(&result->ev);
 	} else if (result->end == CALL_FAILED) {
 		schedule_answered(kc->polls, kind, ln->id, 0, false, kc->now);
+		if (!str_same(result->err.text, CONTROLLER_HANGS_TEXT))
+			schedule_unreached(kc->polls, kind);
 		doubt_controller(kc, kind, ln->id, result->err.text);
 	} else {
 		take_result(&ln->asks[kind], result);

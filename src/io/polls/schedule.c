@@ -28,7 +28,7 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	slot->n_not_controller = 0;
 	if (is_refused)
 		slot->n_left = 0;
-	slot->is_open = slot->is_overdue = slot->is_given_up = false;
+	slot->is_open = slot->is_overdue = slot->is_given_up = slot->is_unreached = false;
 	if (slot == sched->metadata)
 		sched->kraft.has_dropped = id != BROKER_NONE && kraft_drops_metadata(sched, id);
 	if (slot == sched->metadata && !slot->is_first_over && kraft_lacks_offset(sched, slot, id))
@@ -63,6 +63,11 @@ void schedule_failed(struct schedule *sched, enum poll_kind kind, mono_ms now)
 	sched->cluster[kind].n_left = 0;
 	sched->cluster[kind].timer.sent = now;
 	schedule_answered(sched, kind, BROKER_NONE, 0, false, now);
+}
+
+void schedule_unreached(struct schedule *sched, enum poll_kind kind)
+{
+	sched->cluster[kind].is_unreached = true;
 }
 
 unsigned schedule_overdue(struct schedule *sched)

@@ -27,6 +27,7 @@ struct slot {
 	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
 	dur_ms waited, took;         /* for the last answer, with and without a single pause */
 	struct known_offset view;    /* the last answer is at least this new */
+	bool is_unreached;           /* see schedule_unreached */
 	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
 };
 

@@ -231,6 +231,18 @@ static void switch_to(struct schedule *sched, int32_t id)
 	source->next = id;
 }
 
+/* Rule S17. The vote was against an earlier answer of the source. */
+static void cancel_switch(struct schedule *sched)
+{
+	struct source_check *source = &sched->source;
+	struct polled_broker *br = target_find(sched, source->id);
+
+	if (source->next == BROKER_NONE || !br)
+		return;
+	source->next = BROKER_NONE;
+	br->outvoted.ms = 0;
+}
+
 /* NULL unless the broker's view differs from `own`. */
 static const struct polled_broker *find_differing_peer(
 	const struct schedule *sched, int32_t id, const struct cache_view *own)
@@ -243,6 +255,11 @@ static const struct polled_broker *find_differing_peer(
 static bool is_worse(const struct polled_broker *br, const struct cache_view *own)
 {
 	return br && br->view.n_lagging > own->n_lagging;
+}
+
+static bool is_trusted_alone(const struct polled_broker *br)
+{
+	return br->view.controller == br->id && !br->outvoted.ms;
 }
 
 /* The view of `br` counts, and not `own`. `other` is the second peer. */
@@ -266,7 +283,7 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 		br->view.n_lagging < own->n_lagging || br->view.n_brokers > own->n_brokers;
 
 	if (other == BROKER_NONE) /* rule S16 */
-		return br->id == own->controller && br->id == br->view.controller && !hides_fault;
+		return br->id == own->controller && is_trusted_alone(br) && !hides_fault;
 	if (!second || second->view.digest != br->view.digest)
 		return false;
 	if (second->differs_since.ms > asked.ms) /* rule S17 */
@@ -398,6 +415,7 @@ static bool has_answered_since_refusal(const struct schedule *sched, const struc
 static bool knows_successor(const struct schedule *sched, const struct polled_broker *br)
 {
 	const struct source_check *source = &sched->source;
+	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
 
 	if (br->view.controller < 0 || br->view.controller == source->controller)
 		return false;
@@ -409,7 +427,7 @@ static bool knows_successor(const struct schedule *sched, const struct polled_br
 		return true;
 	if (br->omits_controller)
 		return true;
-	if (can_answer(target_find(sched, source->controller)))
+	if (can_answer(target_find(sched, source->controller)) && !probe->is_unreached)
 		return false;
 	return br->view.controller != source->former_controller &&
 		can_answer(target_find(sched, br->view.controller));
@@ -586,6 +604,11 @@ void schedule_source_metadata(
 		target_find(sched, id)->outvoted.ms = 0; /* it has won a later vote */
 	if (is_first || id == source->next)
 		source->next = BROKER_NONE;
+	if (!is_other_source && !is_repeated && source->is_settled)
+		cancel_switch(sched);
+	/* Rule V11. The peers have confirmed another answer. */
+	if (is_other_source && !is_repeated && !sched->kraft.is_on)
+		source->confirmed.ms = 0;
 	source->id = id;
 	source->asked = sched->metadata->timer.sent;
 	source->view = view;
