@@ -27,7 +27,7 @@ for seed in 10698 703312 22211 700955 702450 702870 704938 25293 28516 33458 384
     4111138 4510728 4520255 4121998 4523295 4126171 4131325 \
     4133868 4134376 4134942 4532401 4126155 4537131 \
     4539833 4142046 4142345 4543427 4547923 4555183 4156330 4161101 4562562 4162648 \
-    4167562 4583086 4583809 4183696 4184066; do
+    4167562 4583086 4583809 4183696 4184066 4591986 4203232 4207540 4629991 4633488; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
 # Two requests that need ZooKeeper are lost with the network, so kafops sends none for a minute.
@@ -36,5 +36,9 @@ ok 'history 4119834 still gets its answer late' grep -q 'no answer when healthy'
 ok 'history 4139370 still blames the controller' grep -q 'no working controller' <(failures 1 4139370)
 # The only broker that is left lags, and shows the stops of the others after they have returned.
 ok 'history 4179651 still repeats an event' grep -q 'the event broker-down' <(failures 1 4179651)
+# On KRaft, the first source lags behind the first Metadata, whose offset the model doesn't know.
+ok 'history 4268731 still repeats an event' grep -q 'the event broker-down' <(failures 1 4268731)
+# On a full link, the time for silence ends between two answers of other brokers.
+ok 'history 4198931 still calls a broker silent' grep -q "doesn't answer" <(failures 1 4198931)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

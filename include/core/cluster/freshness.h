@@ -20,6 +20,7 @@ struct partition;
 struct confirmation {
 	bool is_required;        /* false: the cluster has no such source, or this is a recording */
 	bool is_source_changing; /* another broker is about to replace its answer */
+	bool is_contradicted;    /* each of them shows more replicas out of sync */
 	mono_ms as_of;           /* they had nothing newer or worse by then; {0}: not yet */
 };
 

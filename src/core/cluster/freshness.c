@@ -6,6 +6,7 @@
 enum { CURRENT_MS = 1000 };
 /* Data is recent for this long, plus the time of some readings. NEED_RECENT polls sooner. */
 enum { RECENT_MS = 3000, RECENT_READINGS = 3 };
+enum { PROBED_MS = 10000 }; /* on a fast link, a controller that hangs is known by then */
 
 static const struct evidence enough = { .gap = GAP_NONE };
 
@@ -271,13 +272,27 @@ static struct evidence check_one_moment(const struct cluster *cl)
 }
 
 /* Rule V2. A reading is recent when it arrives, however slow the link or busy the cluster is. */
-static struct evidence check_recent(const struct cluster *cl)
+static bool is_recent(const struct cluster *cl, mono_ms as_of)
 {
 	dur_ms limit = RECENT_MS + RECENT_READINGS * cl->metadata_fact.round_trip;
 
-	if (cl->is_replayed || mono_since(cl->now, cluster_as_of(cl)) <= limit)
-		return enough;
-	return pending;
+	return cl->is_replayed || mono_since(cl->now, as_of) <= limit;
+}
+
+static struct evidence check_recent(const struct cluster *cl)
+{
+	return is_recent(cl, cluster_as_of(cl)) ? enough : pending;
+}
+
+static bool is_confirmed(const struct cluster *cl, mono_ms asked)
+{
+	const struct confirmation *confirmation = &cl->confirmation;
+
+	if (!confirmation->is_required)
+		return true;
+	if (confirmation->as_of.ms < asked.ms || confirmation->is_contradicted)
+		return false;
+	return is_recent(cl, cluster_confirmed_as_of(cl));
 }
 
 /* In the order of enum evidence_gap. */
@@ -313,8 +328,8 @@ struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms
 
 	if (needs & EVIDENCE_CONTROLLER)
 		is_older |= awaits_controller_probe(cl, asked);
-	if ((needs & EVIDENCE_CONFIRMED) && cl->confirmation.is_required)
-		is_older |= cl->confirmation.as_of.ms < asked.ms;
+	if (needs & EVIDENCE_CONFIRMED)
+		is_older |= !is_confirmed(cl, asked);
 	if (!found.gap && is_older)
 		return pending;
 	return found;
@@ -330,11 +345,12 @@ mono_ms cluster_confirmed_as_of(const struct cluster *cl)
 {
 	mono_ms as_of = cluster_as_of(cl), confirmed = cl->confirmation.as_of;
 
-	/* On KRaft, only a question is confirmed. Rule Q6 finds a lag. */
-	if (behaviour_of(cl)->has_quorum)
+	if (!cl->confirmation.is_required)
 		return as_of;
 	if (confirmed.ms && confirmed.ms + RECENT_MS < as_of.ms)
 		as_of.ms = confirmed.ms + RECENT_MS;
+	if (!behaviour_of(cl)->has_quorum && cl->reassigning_fact.know == KNOW_PRESENT)
+		as_of = mono_earliest(as_of, (mono_ms){ cl->reassigning_fact.seen.ms + PROBED_MS });
 	return as_of;
 }
 

@@ -447,7 +447,8 @@ static void take_confirmation(struct model *md, const struct event *ev)
 {
 	if (!ev->confirmation.is_required && md->cl.mode != MODE_KRAFT) /* a migration ends the need */
 		return;
-	if (ev->confirmation.is_source_changing != md->cl.confirmation.is_source_changing)
+	if (ev->confirmation.is_source_changing != md->cl.confirmation.is_source_changing ||
+	    ev->confirmation.is_contradicted != md->cl.confirmation.is_contradicted)
 		md->bits |= CHG_CONN | CHG_CLUSTER;
 	md->cl.confirmation = ev->confirmation;
 }

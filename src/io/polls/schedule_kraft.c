@@ -209,12 +209,14 @@ void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms asked
 {
 	struct known_offset *awaited = &sched->kraft.awaited;
 	bool is_reached = sched->kraft.metadata_offset >= awaited->offset;
+	bool is_awaited =
+		sched->metadata->is_open || sched->source.confirmed.ms < sched->question.ms;
 
 	sched->kraft.has_quorum_failed = false;
 	if (!sched->kraft.least.seen.ms)
 		sched->kraft.least = (struct known_offset){ least_offset, now };
 	/* In a busy cluster, no reading would reach an offset that rises with each answer. */
-	if (is_reached || awaited->seen.ms < sched->question.ms)
+	if (is_reached || !is_awaited || awaited->seen.ms < sched->question.ms)
 		*awaited = (struct known_offset){ least_offset, asked };
 	update_confirmed(sched);
 }
@@ -276,6 +278,15 @@ static void take_hint(struct schedule *sched, mono_ms now)
 			timer_note_change(&slot->timer, now);
 }
 
+static bool has_only_ticks_since_metadata(const struct schedule *sched)
+{
+	const struct slot *metadata = sched->metadata;
+
+	if (metadata->is_open || sched->kraft.has_dropped || metadata->at != sched->kraft.source)
+		return false;
+	return metadata->timer.sent.ms >= hint_quiet_since(&sched->kraft.hint).ms;
+}
+
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
 {
 	struct hint *hint = &sched->kraft.hint;
@@ -291,6 +302,8 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	/* Rule Q1. */
 	if (hint_take(hint, offset, now))
 		take_hint(sched, now);
+	if (has_only_ticks_since_metadata(sched))
+		sched->kraft.metadata_offset = offset;
 	update_confirmed(sched);
 	if (ends_doubt && hint->has_stepped) /* rule V5 needs a reading from after the doubt */
 		repeat_in_first_round(sched->metadata);

@@ -606,9 +606,6 @@ void schedule_source_metadata(
 		source->next = BROKER_NONE;
 	if (!is_other_source && !is_repeated && source->is_settled)
 		cancel_switch(sched);
-	/* Rule V11. The peers have confirmed another answer. */
-	if (is_other_source && !is_repeated && !sched->kraft.is_on)
-		source->confirmed.ms = 0;
 	source->id = id;
 	source->asked = sched->metadata->timer.sent;
 	source->view = view;
@@ -667,6 +664,24 @@ static void update_peers(struct schedule *sched)
 		source->confirmed = mono_latest(source->confirmed, as_of);
 }
 
+/* Rule V11. An earlier confirmation may be of another source, or of another answer. */
+static bool are_all_peers_worse(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+	int n_worse = 0;
+
+	for (int i = 0; i < 2; i++) {
+		const struct polled_broker *br = target_find(sched, source->peers[i]);
+
+		if (!br || !br->compared.ms)
+			continue;
+		if (!is_worse(br, &source->view) || view_is_newer(&source->view, &br->view))
+			return false;
+		n_worse++;
+	}
+	return n_worse > 0;
+}
+
 /* Only a former controller has refused the probe. */
 static bool has_unprobed_successor(const struct schedule *sched)
 {
@@ -691,6 +706,7 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 
 	return (struct confirmation){ .is_required = true,
 		.is_source_changing = has_next || has_unprobed_successor(sched),
+		.is_contradicted = are_all_peers_worse(sched),
 		.as_of = source->confirmed };
 }
 

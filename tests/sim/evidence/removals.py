@@ -32,7 +32,7 @@ def without(path, text):
 
 REMOVALS = {
     "V1": never(FRESHNESS, "cluster_as_of(cl).ms < asked.ms"),
-    "V2": always(FRESHNESS, "mono_since(cl->now, cluster_as_of(cl)) <= limit"),
+    "V2": always(FRESHNESS, "mono_since(cl->now, as_of) <= limit"),
     "V3": without(FRESHNESS, "is_older |= awaits_controller_probe(cl, asked)"),
     "V4": without(FRESHNESS, "cl->outdated_at.ms || "),
     "V5": without(FRESHNESS, " || cluster_awaits_rereading(cl)"),
@@ -41,7 +41,7 @@ REMOVALS = {
     "V8": (METADATA, "fills && !model_grace_is_holding(te->md)", "fills"),
     "V9": always("src/batch/commands/cmd_safe_to_stop.c", "wi->doubt.kind != STOP_NO_MIN_ISR"),
     "V10": never("src/core/health/whatif.c", "wi->doubt.kind == STOP_PENDING"),
-    "V11": never(FRESHNESS, "cl->confirmation.as_of.ms < asked.ms"),
+    "V11": never(FRESHNESS, "!is_confirmed(cl, asked)"),
     "V12": never(FRESHNESS, "confirmed.ms + RECENT_MS < as_of.ms"),
     "S1": (SOURCE, "wait > 0 ? source->wait_from.ms + wait : 0", "0"),
     "S2": without(DUE, "due = mono_latest(due, source_awaits_peers_until(sched))"),

@@ -504,6 +504,8 @@ static void a_verdict_waits_until_other_brokers_have_confirmed_its_metadata(void
 	assert_unknown("2", STOP_PENDING);
 	confirm((struct confirmation){ .as_of = question.since });
 	assert_true(str_starts(stopping("2"), "safe"));
+	confirm((struct confirmation){ .as_of = question.since, .is_contradicted = true });
+	assert_unknown("2", STOP_PENDING);
 }
 
 static void a_broker_that_lags_behind_the_controllers_proves_nothing(void **unused)
