@@ -19,15 +19,14 @@ while read -r rule seed; do
     is "history $seed keeps rule $rule" "$(failures 1 "$seed")" ''
 done < <(sed -nE 's/^\| ([A-Z][0-9]+) \|.*history ([0-9]+).*/\1 \2/p' "$top_srcdir/src/core/cluster/rules.md")
 # These failed before their rules were widened.
-for seed in 10698 703312 22211 700955 702450 702870 704938 25293 28516 33458 38401 25855 1103862 1104281 \
-    1204753 1206095 12489 22798 27649 36074 50128 50330 700087 701877 900498 1103489 1600882 1605420 \
-    1605787 3100810 3202257 3301069 3303944 3402353 3403444 3403566 \
-    3504321 3601353 3602360 3101003 3101522 3500533 3801871 3802731 3803025 3804175 3806235 3806242 \
-    3807332 3807388 3808010 3808100 3810508 3813303 3814788 4004010 4104311 4107498 \
-    4111138 4510728 4520255 4121998 4523295 4126171 4131325 \
-    4133868 4134376 4134942 4532401 4126155 4537131 \
-    4539833 4142046 4142345 4543427 4547923 4555183 4156330 4161101 4562562 4162648 \
-    4167562 4583086 4583809 4183696 4184066 4591986 4203232 4207540 4629991 4633488; do
+for seed in 10698 12489 22211 22798 25293 25855 27649 28516 33458 36074 38401 50128 50330 700087 \
+    700955 701877 702450 702870 703312 704938 900498 1103489 1103862 1104281 1204753 1206095 1600882 \
+    1605420 1605787 3100810 3101003 3101522 3202257 3301069 3303944 3402353 3403444 3403566 3500533 \
+    3504321 3601353 3602360 3801871 3802731 3803025 3804175 3806235 3806242 3807332 3807388 3808010 \
+    3808100 3810508 3813303 3814788 4004010 4104311 4107498 4111138 4121998 4126155 4126171 4131325 \
+    4133868 4134376 4134942 4142046 4142345 4156330 4161101 4162648 4167562 4183696 4184066 4203232 \
+    4207540 4510728 4520255 4523295 4532401 4537131 4539833 4543427 4547923 4555183 4562562 4583086 \
+    4583809 4591986 4629991 4633488; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
 # Two requests that need ZooKeeper are lost with the network, so kafops sends none for a minute.
@@ -36,8 +35,8 @@ ok 'history 4119834 still gets its answer late' grep -q 'no answer when healthy'
 ok 'history 4139370 still blames the controller' grep -q 'no working controller' <(failures 1 4139370)
 # The only broker that is left lags, and shows the stops of the others after they have returned.
 ok 'history 4179651 still repeats an event' grep -q 'the event broker-down' <(failures 1 4179651)
-# On KRaft, the first source lags behind the first Metadata, whose offset the model doesn't know.
-ok 'history 4268731 still repeats an event' grep -q 'the event broker-down' <(failures 1 4268731)
+# On KRaft, Metadata is newer than its source's last offset, and a frozen broker has that offset.
+ok 'history 4682291 still repeats an event' grep -q 'the event broker-down' <(failures 1 4682291)
 # On a full link, the time for silence ends between two answers of other brokers.
 ok 'history 4198931 still calls a broker silent' grep -q "doesn't answer" <(failures 1 4198931)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
