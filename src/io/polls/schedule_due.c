@@ -3,6 +3,7 @@
 #include "schedule_parts.h"
 
 enum { HICCUP_TIMES = 4, SMALL_ANSWER_BYTES = 50 * 1000, SHORT_REST_MS = 1000 };
+enum { PEER_RECENT_MS = 3000 };
 /*
  * A sign of a change shortens the pause between two Metadata requests. After EARLY_READS short
  * pauses, the longer STORM_ limits apply.
@@ -81,6 +82,15 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 	return mono_latest(due, (mono_ms){ sched->rested.ms - EARLY_READS * storm_rest(slot) });
 }
 
+/* A peer's earlier answer ends no doubt, and can't keep a verdict on the screen (rule V12). */
+static mono_ms peers_needed_from(const struct schedule *sched)
+{
+	mono_ms refused = sched->cluster[POLL_REASSIGNING].not_controller_at;
+	mono_ms recent = { dur_longer(sched->metadata_from.ms - PEER_RECENT_MS, 0) };
+
+	return mono_latest(mono_latest(sched->question, refused), recent);
+}
+
 static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 {
 	const struct timer *timer = &slot->timer;
@@ -101,11 +111,8 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 
 	if (is_probe && timer->sent.ms < sched->metadata_from.ms)
 		return (mono_ms){ 0 };
-	mono_ms doubted =
-		mono_latest(sched->question, sched->cluster[POLL_REASSIGNING].not_controller_at);
-
-	if (slot->kind == POLL_PEER_METADATA && timer->sent.ms < doubted.ms)
-		return doubted;
+	if (slot->kind == POLL_PEER_METADATA && timer->sent.ms < peers_needed_from(sched).ms)
+		return peers_needed_from(sched);
 	if (slot == sched->kraft.quorum && !slot->is_refused && timer->sent.ms < sched->question.ms)
 		return mono_latest(sched->question, (mono_ms){ timer->sent.ms + SLOW_ANSWER_MS });
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
