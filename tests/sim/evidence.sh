@@ -37,6 +37,12 @@ ok 'history 4139370 still blames the controller' grep -q 'no working controller'
 ok 'history 4179651 still repeats an event' grep -q 'the event broker-down' <(failures 1 4179651)
 # On KRaft, Metadata is newer than its source's last offset, and a frozen broker has that offset.
 ok 'history 4682291 still repeats an event' grep -q 'the event broker-down' <(failures 1 4682291)
+# Moves onto a dead broker end between Metadata and their list, and have no partition to compare with.
+ok 'history 5006739 still counts too many partitions' grep -q '25 under-replicated' <(failures 1 5006739)
+# The causes of these two are unknown.
+for seed in 5007519 5505748; do
+    ok "history $seed still invents a fault" grep -q 'invented fault' <(failures 1 "$seed")
+done
 # On a full link, the time for silence ends between two answers of other brokers.
 ok 'history 4198931 still calls a broker silent' grep -q "doesn't answer" <(failures 1 4198931)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
