@@ -73,6 +73,7 @@ libio_a_SOURCES = \
 	src/io/kafka/kclient_asks.c \
 	src/io/kafka/kclient_links.c \
 	src/io/kafka/kclient_login.c \
+	src/io/kafka/kclient_silence.c \
 	src/io/kafka/kclient_parts.h \
 	src/io/kafka/kconn.c \
 	src/io/kafka/kconn.h \
@@ -126,11 +127,14 @@ libio_a_SOURCES = \
 	src/io/polls/read_surveys.c \
 	src/io/polls/schedule.c \
 	src/io/polls/schedule_due.c \
+	src/io/polls/schedule_first.c \
 	src/io/polls/schedule_kraft.c \
+	src/io/polls/schedule_peers.c \
 	src/io/polls/schedule_parts.h \
 	src/io/polls/schedule_sample.c \
 	src/io/polls/schedule_source.c \
 	src/io/polls/schedule_target.c \
+	src/io/polls/schedule_unlisted.c \
 	src/io/polls/short_isrs.c \
 	src/io/polls/short_isrs.h \
 	src/io/process.c \

@@ -311,7 +311,7 @@ struct cluster {
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
-	mono_ms short_topic_at;      /* a new topic had a replica out of sync, which a later list may explain */
+	mono_ms moves_doubted_at;    /* a replica was out of sync then, which a later list of moves may explain */
 	struct fact eligible_fact; char *eligible_why; /* of the last request; absent: the broker is too old */
 	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
 	bool only_looks;             /* the command answers without topic configs if it may not request them */

@@ -27,7 +27,8 @@ enum {
 	FORWARDED_DEADLINE_MS = 5000, /* a new controller takes over within 2 to 4 s */
 	FORWARDED_RETRY_MS = 60000,   /* a broker retries a forwarded request (BrokerServer) */
 
-	SLOW_ANSWER_MS = 250, /* a slower answer has waited in a queue or on the network */
+	SLOW_ANSWER_MS = 250,  /* a slower answer has waited in a queue or on the network */
+	DATA_RECENT_MS = 3000, /* data is recent for this long, plus the time of some readings */
 	OVERSLEPT_MS = 1000
 };
 

@@ -60,6 +60,11 @@ void schedule_kraft(struct schedule *sched);
 void schedule_handshake(struct schedule *sched, int32_t id, int version);
 /* Takes each applied offset that a broker reports, also in a handshake or a ping. -1: unknown. */
 void schedule_offset(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
+int64_t schedule_offset_of(const struct schedule *sched, int32_t id); /* the last one; 0: none */
+/* When a connected broker first reported at least this offset, or else `now`. */
+mono_ms schedule_first_report(const struct schedule *sched, int64_t offset, mono_ms now);
+/* A connected broker has reported a higher offset, no later than `until`. */
+bool schedule_is_overtaken(const struct schedule *sched, int64_t offset, mono_ms until);
 /* Omits the settings of each broker that can't change the state of a partition in this Metadata. */
 void schedule_omit_settings(struct schedule *sched, const struct metadata *md);
 /*

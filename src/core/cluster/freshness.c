@@ -4,8 +4,7 @@
 #include "base/err.h"
 
 enum { CURRENT_MS = 1000 };
-/* Data is recent for this long, plus the time of some readings. NEED_RECENT polls sooner. */
-enum { RECENT_MS = 3000, RECENT_READINGS = 3 };
+enum { RECENT_READINGS = 3 };
 enum { PROBED_MS = 10000 }; /* on a fast link, a controller that hangs is known by then */
 
 static const struct evidence enough = { .gap = GAP_NONE };
@@ -274,7 +273,7 @@ static struct evidence check_one_moment(const struct cluster *cl)
 /* Rule V2. A reading is recent when it arrives, however slow the link or busy the cluster is. */
 static bool is_recent(const struct cluster *cl, mono_ms as_of)
 {
-	dur_ms limit = RECENT_MS + RECENT_READINGS * cl->metadata_fact.round_trip;
+	dur_ms limit = DATA_RECENT_MS + RECENT_READINGS * cl->metadata_fact.round_trip;
 
 	return cl->is_replayed || mono_since(cl->now, as_of) <= limit;
 }
@@ -347,8 +346,8 @@ mono_ms cluster_confirmed_as_of(const struct cluster *cl)
 
 	if (!cl->confirmation.is_required)
 		return as_of;
-	if (confirmed.ms && confirmed.ms + RECENT_MS < as_of.ms)
-		as_of.ms = confirmed.ms + RECENT_MS;
+	if (confirmed.ms && confirmed.ms + DATA_RECENT_MS < as_of.ms)
+		as_of.ms = confirmed.ms + DATA_RECENT_MS;
 	if (!behaviour_of(cl)->has_quorum && cl->reassigning_fact.know == KNOW_PRESENT)
 		as_of = mono_earliest(as_of, (mono_ms){ cl->reassigning_fact.seen.ms + PROBED_MS });
 	return as_of;

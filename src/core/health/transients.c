@@ -101,9 +101,9 @@ bool moves_may_count_as_under(const struct cluster *cl)
 	if (cl->asked_fact.know == KNOW_UNKNOWN)
 		return true;
 	/* A move can also add a replica on a broker that is down by now. */
-	if (cl->reassigning_asked.ms < cl->short_topic_at.ms)
+	if (cl->reassigning_asked.ms < cl->moves_doubted_at.ms)
 		return true;
-	if (has_lagging_follower && cl->metadata_fact.seen.ms == cl->short_topic_at.ms)
+	if (has_lagging_follower && cl->metadata_fact.seen.ms == cl->moves_doubted_at.ms)
 		return true;
 	if (cluster_shows_moves(cl))
 		return may_show_ended_moves(cl);
@@ -142,6 +142,8 @@ static size_t follow_moves(
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
 
+		if (topic_count(&tp->counts, PT_MOVING) + topic_count(&tp->counts, PT_UNDER) == 0)
+			continue;
 		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
 			char key[KEY_MAX];
 

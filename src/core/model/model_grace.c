@@ -80,7 +80,7 @@ void model_grace_state(struct model *md, struct topic *tp, struct partition *pt)
 void model_doubt_moves(struct model *md)
 {
 	if (model_polls_moves(md))
-		md->cl.short_topic_at.ms = md->cl.reassigning_asked.ms + 1;
+		md->cl.moves_doubted_at.ms = md->cl.reassigning_asked.ms + 1;
 }
 
 bool model_grace_awaits_moves(const struct model *md, const struct partition *pt)

@@ -199,7 +199,7 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 			model_grace_assignment(te->md, tp, pt);
 		/* Rule G5. */
 		if (may_move && health_misses_any(pt) && te->md->cl.topics_fact.know == KNOW_PRESENT)
-			te->md->cl.short_topic_at = te->ev->seen;
+			te->md->cl.moves_doubted_at = te->ev->seen;
 	}
 	changed |= take_word(te, pt, mp, differs);
 	if (changed || had_grace)
@@ -826,7 +826,7 @@ void model_reassigning(struct model *md, struct event *ev)
 	model_set_stuck_list(md, is_for_controller && str_same(ev->why, CONTROLLER_HANGS_TEXT));
 	model_text_take(&cl->reassigning_why, &ev->why);
 	if (cl->reassigning_fact.is_forbidden)
-		cl->short_topic_at.ms = 0;
+		cl->moves_doubted_at.ms = 0;
 	if (counts_answers(cl) || !was_known || ev->know != KNOW_PRESENT || cl->reassigning.n + ev->u.reassigning.n > 0)
 		md->bits |= CHG_METADATA;
 	if (ev->know == KNOW_UNREADABLE)

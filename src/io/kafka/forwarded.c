@@ -196,7 +196,7 @@ static int64_t preference(const struct forwarded *fw, const struct klink *link)
 	if (link->id == fw->broker)
 		return answers_polls(link) ? LAST_USED : 0;
 	if (answers_polls(link))
-		return OTHER + MAX(link->applied, 0);
+		return OTHER + schedule_offset_of(fw->kc->polls, link->id);
 	return fw->n_retries > 0 && !link->err.code ? UNTRIED : 0;
 }
 
@@ -230,10 +230,10 @@ static mono_ms compares_at(const struct forwarded *fw)
 
 static bool is_ahead(const struct forwarded *fw, const struct klink *other)
 {
-	const struct klink *used = klink_find(fw->kc, fw->broker);
-	int64_t own = MAX(kconn_applied_offset(fw->conn), used ? used->applied : -1);
+	const struct schedule *polls = fw->kc->polls;
+	int64_t own = MAX(kconn_applied_offset(fw->conn), schedule_offset_of(polls, fw->broker));
 
-	return other && own >= 0 && other->applied > own;
+	return other && own > 0 && schedule_offset_of(polls, other->id) > own;
 }
 
 /* Rules F2 and F3 of core/cluster/rules.md. */

@@ -154,7 +154,7 @@ static void on_up(struct klink *ln)
 	if (ln->kc->opt.is_alone && kconn_is_kraft(ln->conn)) {
 		ln->kc->is_kraft = true;
 		schedule_kraft(ln->kc->polls);
-		kasks_note_offset(ln, kconn_applied_offset(ln->conn));
+		schedule_offset(ln->kc->polls, ln->id, kconn_applied_offset(ln->conn), ln->kc->now);
 		ln->applied_asked = ln->listened;
 		schedule_handshake(ln->kc->polls, ln->id, kconn_least_version(ln->conn));
 	}

@@ -73,9 +73,7 @@ struct klink {
 	struct kask ping;         /* ApiVersions, only to see that the broker answers */
 	struct call_queue calls;  /* open on `conn` */
 	struct remote_conn remote;
-	int64_t applied;          /* KRaft: its last offset, from the handshake, a ping or a poll */
-	mono_ms applied_asked;    /* when that was requested */
-	mono_ms applied_since;    /* when it first reported that offset */
+	mono_ms applied_asked;    /* KRaft: when its last offset was requested, by a handshake, a ping or a poll */
 };
 
 /* An answer that has come in part. */
@@ -197,13 +195,24 @@ void kasks_send(struct kclient *kc);
 void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds);
 /* The end of the first round, once it is there. */
 void kasks_settle(struct kclient *kc);
+void kasks_give_up_controller(struct klink *ln);
+/* After the next attempt to connect. If that has failed too, the whole broker is the cause. */
+void kasks_report_lost_probe(struct klink *ln);
+/* Keeps the error that helps most. */
+void kasks_note(struct kclient *kc, const struct err *err);
+
+/* ---- kclient_silence ---- */
+/* From now on, the broker's silence counts. Returns `as`. */
+struct kask *kasks_open(struct kask *as);
+/* Of a poll or a ping on the broker's own connection. False: the broker hasn't answered. */
+bool kasks_note_answer(struct kask *as, const struct call_result *result);
+void kasks_send_pings(struct kclient *kc);
 /* When the broker is to be called silent, were there nothing to hear until then; {0}: never. */
 mono_ms kasks_silent_at(const struct klink *ln);
 /* The answer to a request from `sent` or before has been arriving, and may fill kafops's link. */
 bool kasks_is_behind_answer(const struct kclient *kc, mono_ms sent, mono_ms since);
 /* Sends ApiVersions, unless a poll is open. On KRaft, the answer has the applied offset. */
 void kasks_ping(struct klink *ln);
-void kasks_note_offset(struct klink *ln, int64_t offset); /* of each such answer, and of a handshake */
 /* Calls it so once that time has come. */
 void kasks_note_silence(struct klink *ln);
 void kasks_end_silence(struct klink *ln); /* after any answer */
@@ -214,11 +223,6 @@ mono_ms kasks_bypass_at(const struct klink *ln); /* {0}: no ping is needed */
 mono_ms kasks_too_slow_at(const struct klink *ln);
 /* The link waits for the list of moves, much longer than for the broker's other answers. */
 bool kasks_is_held_by_controller(const struct klink *ln);
-void kasks_give_up_controller(struct klink *ln);
-/* After the next attempt to connect. If that has failed too, the whole broker is the cause. */
-void kasks_report_lost_probe(struct klink *ln);
-/* Keeps the error that helps most. */
-void kasks_note(struct kclient *kc, const struct err *err);
 
 /* ---- kafka_write ---- */
 struct kafka_write *kafka_write_new(struct kclient *kc);

@@ -183,7 +183,7 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 		return 0;
 	/* Rule S15. */
 	if (link == LINK_FAILED && !br->has_failed && id == sched->controller)
-		source_lose_controller(sched, br->link == LINK_UP, now);
+		first_lose_controller(sched, br->link == LINK_UP, now);
 	if (link != LINK_UP)
 		recall(sched, id, false, now);
 	for (int k = 0; k < POLL_KINDS && !is_bootstrap(br); k++) {

@@ -3,7 +3,6 @@
 #include "schedule_parts.h"
 
 enum { HICCUP_TIMES = 4, SMALL_ANSWER_BYTES = 50 * 1000, SHORT_REST_MS = 1000 };
-enum { PEER_RECENT_MS = 3000 };
 /*
  * A sign of a change shortens the pause between two Metadata requests. After EARLY_READS short
  * pauses, the longer STORM_ limits apply.
@@ -86,7 +85,7 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 static mono_ms peers_needed_from(const struct schedule *sched)
 {
 	mono_ms refused = sched->cluster[POLL_REASSIGNING].not_controller_at;
-	mono_ms recent = { dur_longer(sched->metadata_from.ms - PEER_RECENT_MS, 0) };
+	mono_ms recent = { dur_longer(sched->metadata_from.ms - DATA_RECENT_MS, 0) };
 
 	return mono_latest(mono_latest(sched->question, refused), recent);
 }

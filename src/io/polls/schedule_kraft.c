@@ -182,8 +182,44 @@ void schedule_offset(struct schedule *sched, int32_t id, int64_t offset, mono_ms
 {
 	struct polled_broker *br = target_find(sched, id);
 
-	if (br && offset >= 0)
-		br->applied = (struct known_offset){ offset, now };
+	if (!br || offset < 0)
+		return;
+	if (offset != br->applied.offset || !br->applied_since.ms)
+		br->applied_since = now;
+	br->applied = (struct known_offset){ offset, now };
+}
+
+int64_t schedule_offset_of(const struct schedule *sched, int32_t id)
+{
+	const struct polled_broker *br = target_find(sched, id);
+
+	return br ? br->applied.offset : 0;
+}
+
+/* Rule Q11. */
+mono_ms schedule_first_report(const struct schedule *sched, int64_t offset, mono_ms now)
+{
+	mono_ms first = now;
+
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+
+		if (br->link == LINK_UP && br->applied.offset >= offset)
+			first = mono_earliest(first, br->applied_since);
+	}
+	return first;
+}
+
+bool schedule_is_overtaken(const struct schedule *sched, int64_t offset, mono_ms until)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+
+		if (br->link == LINK_UP && br->applied.offset > offset &&
+			br->applied.seen.ms <= until.ms)
+			return true;
+	}
+	return false;
 }
 
 /* If a leader caps the min ISR, no setting can make a partition with a full ISR under-min. */
@@ -244,19 +280,6 @@ void kraft_compare_brokers(struct schedule *sched)
 	*least = highest;
 }
 
-/* Another broker had a higher offset long before the source was queried. */
-static bool is_left_behind(const struct schedule *sched, int64_t offset)
-{
-	for (size_t i = 0; i < sched->n_brokers; i++) {
-		const struct polled_broker *br = sched->brokers[i];
-
-		if (br->link == LINK_UP && br->applied.offset > offset &&
-			mono_since(sched->kraft.asked, br->applied.seen) > TICK_LATE_MS)
-			return true;
-	}
-	return false;
-}
-
 /* Tries the brokers in turn. When the time is over, the model reports the lag. */
 static void seek_newer_view(struct schedule *sched, int32_t id, mono_ms now)
 {
@@ -311,8 +334,9 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	/* Rule Q2. */
 	bool stands_still =
 		mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > TICK_LATE_MS;
+	mono_ms long_ago = { sched->kraft.asked.ms - TICK_LATE_MS };
 
-	if (stands_still || is_left_behind(sched, offset))
+	if (stands_still || schedule_is_overtaken(sched, offset, long_ago))
 		target_prefer_next(sched, id, now);
 	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
 		seek_newer_view(sched, id, now);

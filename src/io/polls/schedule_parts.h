@@ -7,6 +7,9 @@
 #include "io/polls/schedule.h"
 #include "short_isrs.h"
 
+enum { CONFIRM_WAIT_MS = 2000 }; /* a reading waits so long for the peers */
+enum { CONNECT_TRIPS = 6 };      /* round trips until the first answer on a new connection */
+
 /* A broker's applied offset. `seen` {0}: unknown. */
 struct known_offset {
 	int64_t offset;
@@ -59,6 +62,7 @@ struct polled_broker {
 	bool caps_min_isr;
 	mono_ms throttled_until;
 	struct known_offset applied;
+	mono_ms applied_since;   /* when it first reported that offset */
 	bool is_unlisted;        /* a bootstrap server that may be a broker which Metadata lacks */
 	mono_ms confirm_from;    /* it runs, and all caches should know that by then; {0}: no */
 	bool stays_unlisted;     /* after that time, the source and its peers were queried again */
@@ -154,6 +158,11 @@ static inline bool is_bootstrap(const struct polled_broker *br)
 	return br->id < BROKER_NONE;
 }
 
+static inline bool can_answer(const struct polled_broker *br)
+{
+	return br && !is_bootstrap(br) && !br->has_failed && !br->is_silent;
+}
+
 static inline bool has_metadata(const struct schedule *sched)
 {
 	return sched->metadata->is_first_over;
@@ -205,20 +214,33 @@ bool view_is_newer(const struct cache_view *a, const struct cache_view *b);
 /* schedule_source.c */
 /* Follows the connections and the time. */
 void source_update(struct schedule *sched, mono_ms now);
+/* It has failed or is silent, or another broker is about to replace it. */
+bool source_is_lost(const struct schedule *sched);
+/* A peer has outvoted it, or knows a successor of its controller. */
+bool source_has_next(const struct schedule *sched);
+
+/* schedule_peers.c */
+/* Chooses the peers, and notes how far they confirm the source. */
+void peers_update(struct schedule *sched);
 bool source_has_peer(const struct schedule *sched, int32_t id);
 /* The broker gets POLL_PEER_METADATA. */
 bool source_queries(const struct schedule *sched, const struct polled_broker *br);
-/* The controller's broker has failed. It may have had a successor since the first Metadata. */
-void source_lose_controller(struct schedule *sched, bool was_connected, mono_ms now);
-/* It has failed or is silent, or another broker is about to replace it. */
-bool source_is_lost(const struct schedule *sched);
-bool source_is_unconfirmed(const struct schedule *sched);
 /* Until then, Metadata for a verdict waits for the other brokers; {0}: it waits for none. */
 mono_ms source_awaits_peers_until(const struct schedule *sched);
+
+/* schedule_first.c */
+bool source_is_unconfirmed(const struct schedule *sched);
 /* The poll waits until the first Metadata is confirmed. */
 bool source_delays(const struct schedule *sched, const struct slot *slot);
 /* When the first round goes on without a confirmation; {0}: it waits for none. */
 mono_ms source_deadline(const struct schedule *sched);
+/* The controller's broker has failed. It may have had a successor since the first Metadata. */
+void first_lose_controller(struct schedule *sched, bool was_connected, mono_ms now);
+/* The partitions that look like a reassignment. */
+size_t first_count_moves(const struct schedule *sched, const struct metadata *md);
+
+/* schedule_unlisted.c */
+void unlisted_confirm(struct schedule *sched, struct polled_broker *br);
 
 /* schedule_kraft.c */
 /* From then on, the first broker may be cut off, so the first round needs others. {0}: never. */

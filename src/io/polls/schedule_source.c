@@ -1,65 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Confirms the Metadata of one broker, the source, with two other brokers. In ZooKeeper mode, no
- * field shows that a cache is old, and a controller that has lost ZooKeeper still names itself. The
- * other brokers report their list of brokers, the controller and a sample of the topics.
+ * Decides which broker's Metadata counts. In ZooKeeper mode, no field shows that a cache is old,
+ * and a controller that has lost ZooKeeper still names itself. So the peers can outvote the source.
  */
-#include "base/minmax.h"
 #include "schedule_parts.h"
 
-enum {
-	WHOLE_EVERY = 10,       /* answers of the source, in a process that watches */
-	FIRST_SWITCHES = 3,     /* of the source, in the first round */
-	CONFIRM_WAIT_MS = 2000, /* the first round waits so long for the other brokers, */
-	UNLISTED_WAIT_MS = 300, /* or so long for a broker that is probably down, */
-	CONNECT_TRIPS = 6       /* and so many round trips more */
-};
-
-/* ---- the other brokers ---- */
-
-static bool can_answer(const struct polled_broker *br)
-{
-	return br && !is_bootstrap(br) && !br->has_failed && !br->is_silent;
-}
-
-/* A verdict waits for the source's next answer. The first round has its own comparison. */
-static bool has_open_question(const struct schedule *sched)
-{
-	const struct source_check *source = &sched->source;
-
-	return source->is_settled && !sched->once && source->asked.ms < sched->question.ms;
-}
-
-/* The controller, and brokers with distant ids, which are less likely to share a rack. */
-static void choose_peers(struct schedule *sched)
-{
-	struct source_check *source = &sched->source;
-	int32_t lowest = BROKER_NONE, highest = BROKER_NONE, controller = BROKER_NONE;
-	/* The controller's peers can answer while it becomes the source. */
-	bool is_switching = source->next != BROKER_NONE && source->next == source->controller;
-	const struct polled_broker *named = target_find(sched, source->controller);
-	/* Rule S2. If the controller will answer a question, it can't be its own peer. */
-	bool takes_over = has_open_question(sched) && source->next == BROKER_NONE &&
-		can_answer(named) && target_is_trusted_controller(sched, named);
-	int32_t next = is_switching || takes_over ? source->controller : source->id;
-
-	for (size_t i = 0; i < sched->n_brokers; i++) {
-		const struct polled_broker *br = sched->brokers[i];
-
-		if (!can_answer(br) || br->useless_as_peer.ms || br->id == next)
-			continue;
-		if (br->id == source->controller) {
-			controller = br->id;
-			continue;
-		}
-		if (lowest == BROKER_NONE || br->id < lowest)
-			lowest = br->id;
-		if (br->id > highest)
-			highest = br->id;
-	}
-	source->peers[0] = controller != BROKER_NONE ? controller : lowest;
-	source->peers[1] = highest != source->peers[0] ? highest : BROKER_NONE;
-}
+enum { WHOLE_EVERY = 10 };   /* answers of the source, in a process that watches */
+enum { FIRST_SWITCHES = 3 }; /* of the source, in the first round */
 
 bool source_is_lost(const struct schedule *sched)
 {
@@ -69,158 +16,6 @@ bool source_is_lost(const struct schedule *sched)
 		return false;
 	return source->next != BROKER_NONE || !can_answer(target_find(sched, source->id));
 }
-
-bool source_has_peer(const struct schedule *sched, int32_t id)
-{
-	const struct source_check *source = &sched->source;
-
-	return source->since.ms && (id == source->peers[0] || id == source->peers[1]);
-}
-
-bool source_queries(const struct schedule *sched, const struct polled_broker *br)
-{
-	if (is_bootstrap(br))
-		return br->is_unlisted;
-	return !sched->kraft.is_on && source_has_peer(sched, br->id);
-}
-
-/* True: the poll has the answer to a request from that time on. An older request is repeated. */
-static bool await_answer(struct slot *slot, mono_ms since)
-{
-	if (slot->is_open)
-		return false;
-	if (slot->timer.sent.ms >= since.ms)
-		return true;
-	repeat_in_first_round(slot);
-	slot->timer.due = since;
-	return false;
-}
-
-bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
-{
-	struct polled_broker *br = target_find(sched, id);
-	int64_t listed_at = MAX(sched->kraft.hint.newest, sched->metadata->view.offset);
-
-	if (!br || !br->is_unlisted)
-		return false;
-	if (listed_at > 0 && br->applied.offset > listed_at) /* the source is the one that lags */
-		return false;
-	/* Rule S11. */
-	if (!br->confirm_from.ms)
-		br->confirm_from.ms = sched->source.disputed.ms = now.ms + CACHE_LAG_MS;
-	return br->stays_unlisted;
-}
-
-static void await_unlisted(struct schedule *sched, struct polled_broker *br)
-{
-	const struct slot *metadata = sched->metadata;
-
-	repeat_in_first_round(&br->slots[POLL_PEER_METADATA]);
-	if (!sched->once)
-		return;
-	sched->source.is_settled = false;
-	sched->source.wait_from.ms = metadata->timer.sent.ms + CONNECT_TRIPS * metadata->took;
-}
-
-void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted)
-{
-	struct polled_broker *br = target_find(sched, id);
-
-	if (!br)
-		return;
-	/* On KRaft, the offsets replace an old first answer, after the wait for the peers has
-	 * ended. */
-	if (is_unlisted && !br->is_unlisted && sched->kraft.is_on)
-		await_unlisted(sched, br);
-	br->is_unlisted = is_unlisted;
-	if (!is_unlisted || br->has_failed) {
-		br->confirm_from.ms = 0;
-		br->stays_unlisted = false;
-	}
-}
-
-/* The broker may have registered a moment ago, and the source's cache may lag. */
-static void confirm_unlisted(struct schedule *sched, struct polled_broker *br)
-{
-	if (!br->confirm_from.ms || br->stays_unlisted)
-		return;
-	if (sched->once)
-		await_answer(sched->metadata, br->confirm_from);
-	bool have_answered = sched->source.asked.ms >= br->confirm_from.ms, agree = true;
-
-	for (int i = 0; i < 2 && !sched->kraft.is_on; i++) {
-		struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
-
-		if (!peer)
-			continue;
-		have_answered &= await_answer(&peer->slots[POLL_PEER_METADATA], br->confirm_from);
-		/* Rule S12. */
-		agree &= peer->view.n_brokers <= sched->source.view.n_brokers;
-	}
-	br->stays_unlisted = have_answered && agree;
-	if (br->stays_unlisted)
-		await_unlisted(sched, br);
-	else if (have_answered)
-		br->confirm_from.ms = 0;
-}
-
-/* ---- moves that end during the first round ---- */
-
-static bool has_offline_replica(const struct metadata *md)
-{
-	for (uint32_t i = 0; i < md->n_partitions; i++)
-		if (md->partitions[i].n_offline > 0)
-			return true;
-	return false;
-}
-
-static uint32_t fewest_replicas(const struct md_topic *mt)
-{
-	uint32_t fewest = UINT32_MAX;
-
-	for (uint32_t i = 0; i < mt->n_partitions; i++)
-		fewest = MIN(fewest, mt->partitions[i].n_replicas);
-	return fewest;
-}
-
-/*
- * Such a partition has a live replica out of sync, and usually more replicas than another of its
- * topic. Rule G1 finds the other moves, but not after a broker has failed.
- */
-static size_t count_likely_moves(const struct schedule *sched, const struct metadata *md)
-{
-	bool has_failure = has_offline_replica(md);
-	size_t n = 0;
-
-	for (size_t i = 0; i < sched->n_brokers; i++)
-		has_failure |= !is_bootstrap(sched->brokers[i]) && !can_answer(sched->brokers[i]);
-	for (uint32_t t = 0; t < md->n_topics; t++) {
-		const struct md_topic *mt = &md->topics[t];
-		uint32_t usual = has_failure ? 0 : fewest_replicas(mt);
-
-		for (uint32_t i = 0; i < mt->n_partitions; i++) {
-			const struct md_partition *mp = &mt->partitions[i];
-
-			n += mp->n_replicas > usual && mp->n_isr + mp->n_offline < mp->n_replicas;
-		}
-	}
-	return n;
-}
-
-/* Rules S13 and S14. Moves may have ended while the list waited in a queue, or for a connection. */
-void schedule_listed_moves(struct schedule *sched, size_t n_moves, mono_ms now)
-{
-	const struct slot *list = &sched->cluster[POLL_REASSIGNING];
-	dur_ms trip = sched->metadata->took;
-	dur_ms usual = sched->kraft.is_on ? CONNECT_TRIPS * trip + CACHE_SPREAD_MS
-					  : 2 * trip + SLOW_ANSWER_MS;
-	bool has_waited = sched->times.is_alone && mono_since(now, list->timer.sent) > usual;
-
-	if (!list->is_first_over && (has_waited || n_moves < sched->source.n_moves))
-		repeat_in_first_round(sched->metadata);
-}
-
-/* ---- another source ---- */
 
 static void switch_to(struct schedule *sched, int32_t id)
 {
@@ -448,6 +243,11 @@ static int32_t find_peer_with_successor(const struct schedule *sched)
 	return BROKER_NONE;
 }
 
+bool source_has_next(const struct schedule *sched)
+{
+	return sched->source.next != BROKER_NONE || find_peer_with_successor(sched) != BROKER_NONE;
+}
+
 static void follow_successor(struct schedule *sched, mono_ms now)
 {
 	struct polled_broker *loser = target_find(sched, sched->source.id);
@@ -537,31 +337,6 @@ void schedule_peer_metadata(
 	take_difference(sched, br, now);
 }
 
-mono_ms source_awaits_peers_until(const struct schedule *sched)
-{
-	const struct source_check *source = &sched->source;
-	mono_ms until = { 0 };
-
-	if (sched->kraft.is_on || !has_open_question(sched))
-		return until;
-	for (int i = 0; i < 2; i++) {
-		const struct polled_broker *br = target_find(sched, source->peers[i]);
-
-		if (!br ||
-			(br->compared.ms >= sched->question.ms && !sample_owes_whole(source, br)))
-			continue;
-		/* Rule S18. */
-		if (br->differs_since.ms && br->compared.ms >= source->questioned.ms)
-			continue; /* a series of questions would hold the news back for ever */
-		dur_ms wait = CONFIRM_WAIT_MS + 2 * br->slots[POLL_PEER_METADATA].took;
-
-		if (sample_owes_whole(source, br))
-			wait += 2 * sched->metadata->took;
-		until = mono_latest(until, (mono_ms){ sched->question.ms + wait });
-	}
-	return until;
-}
-
 static void take_new_view(struct schedule *sched, bool is_other_source, mono_ms now)
 {
 	struct source_check *source = &sched->source;
@@ -611,7 +386,7 @@ void schedule_source_metadata(
 	source->view = view;
 	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
-	source->n_moves = judges ? count_likely_moves(sched, md) : 0;
+	source->n_moves = judges ? first_count_moves(sched, md) : 0;
 	if (sched->kraft.is_on)
 		return;
 	if (!source->is_settled && md->controller != source->controller)
@@ -624,150 +399,6 @@ void schedule_source_metadata(
 		switch_to(sched, md->controller);
 }
 
-/* ---- what the peers have confirmed ---- */
-
-/* The first Metadata arrives before the schedule gets its brokers. */
-static bool has_listed_broker(const struct schedule *sched)
-{
-	for (size_t i = 0; i < sched->n_brokers; i++)
-		if (!is_bootstrap(sched->brokers[i]))
-			return true;
-	return false;
-}
-
-/* Rules V11 and V12. Chooses the peers, and notes how far they confirm the source. */
-static void update_peers(struct schedule *sched)
-{
-	struct source_check *source = &sched->source;
-	mono_ms as_of = { 0 };
-	int n_peers = 0, n_worse = 0;
-
-	choose_peers(sched);
-	for (int i = 0; i < 2; i++) {
-		const struct polled_broker *br = target_find(sched, source->peers[i]);
-
-		if (!br || br->slots[POLL_PEER_METADATA].is_refused)
-			continue;
-		bool differs = br->view.digest != source->view.digest;
-
-		if (!br->compared.ms || sample_owes_whole(source, br))
-			return;
-		if (differs && view_is_newer(&br->view, &source->view))
-			return;
-		as_of = mono_earliest(as_of, br->compared);
-		n_peers++;
-		n_worse += is_worse(br, &source->view) && !view_is_newer(&source->view, &br->view);
-	}
-	if (n_peers == 0 && has_listed_broker(sched))
-		source->confirmed = source->asked;
-	else if (n_worse < n_peers) /* one old cache must not hold a verdict back */
-		source->confirmed = mono_latest(source->confirmed, as_of);
-}
-
-/* Rule V11. An earlier confirmation may be of another source, or of another answer. */
-static bool are_all_peers_worse(const struct schedule *sched)
-{
-	const struct source_check *source = &sched->source;
-	int n_worse = 0;
-
-	for (int i = 0; i < 2; i++) {
-		const struct polled_broker *br = target_find(sched, source->peers[i]);
-
-		if (!br || !br->compared.ms)
-			continue;
-		if (!is_worse(br, &source->view) || view_is_newer(&source->view, &br->view))
-			return false;
-		n_worse++;
-	}
-	return n_worse > 0;
-}
-
-/* Only a former controller has refused the probe. */
-static bool has_unprobed_successor(const struct schedule *sched)
-{
-	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
-
-	return probe->n_not_controller > 0 && sched->controller != BROKER_NONE &&
-		sched->controller != probe->not_controller;
-}
-
-struct confirmation schedule_confirmation(struct schedule *sched)
-{
-	const struct source_check *source = &sched->source;
-
-	if (!source->since.ms)
-		return (struct confirmation){ 0 };
-	if (sched->kraft.is_on)
-		return (struct confirmation){ .is_required = kraft_needs_confirmation(sched),
-			.as_of = source->confirmed };
-	update_peers(sched);
-	bool has_next =
-		source->next != BROKER_NONE || find_peer_with_successor(sched) != BROKER_NONE;
-
-	return (struct confirmation){ .is_required = true,
-		.is_source_changing = has_next || has_unprobed_successor(sched),
-		.is_contradicted = are_all_peers_worse(sched),
-		.as_of = source->confirmed };
-}
-
-/* ---- the first round ---- */
-
-void source_lose_controller(struct schedule *sched, bool was_connected, mono_ms now)
-{
-	const struct source_check *source = &sched->source;
-	bool may_have_moved = was_connected || mono_since(now, source->asked) > CACHE_SPREAD_MS;
-
-	if (!source->judges || sched->kraft.is_on || schedule_is_first_over(sched))
-		return;
-	for (size_t i = 0; may_have_moved && i < sched->n_brokers; i++)
-		if (can_answer(sched->brokers[i]) && sched->brokers[i]->id != sched->controller)
-			repeat_in_first_round(sched->metadata);
-}
-
-bool source_is_unconfirmed(const struct schedule *sched)
-{
-	return sched->source.since.ms && !sched->source.is_settled;
-}
-
-/* A request that needs ZooKeeper would block a thread of a broker that has lost it. */
-bool source_delays(const struct schedule *sched, const struct slot *slot)
-{
-	if (!source_is_unconfirmed(sched) || sched->kraft.is_on)
-		return false;
-	/* The model takes the list of moves for the end of the first reading. */
-	return is_guarded(sched, slot) || (slot->kind == POLL_REASSIGNING && sched->source.judges);
-}
-
-/* An unlisted broker that runs is queried again, after the source and its peers. */
-static bool is_compared_in_full(const struct polled_broker *br)
-{
-	bool awaits_confirmation = br->confirm_from.ms && !br->stays_unlisted;
-
-	return br->slots[POLL_PEER_METADATA].is_first_over && !awaits_confirmation;
-}
-
-/* Rule S1. */
-mono_ms source_deadline(const struct schedule *sched)
-{
-	const struct source_check *source = &sched->source;
-	dur_ms wait = source->next != BROKER_NONE ? CONFIRM_WAIT_MS : 0;
-
-	if (!source_is_unconfirmed(sched))
-		return (mono_ms){ 0 };
-	for (size_t i = 0; i < sched->n_brokers; i++) {
-		const struct polled_broker *br = sched->brokers[i];
-
-		if (!source_queries(sched, br) || br->has_failed || is_compared_in_full(br))
-			continue;
-		bool may_be_down = is_bootstrap(br) && !br->confirm_from.ms;
-
-		wait = dur_longer(wait, may_be_down ? UNLISTED_WAIT_MS : CONFIRM_WAIT_MS);
-		if (!is_bootstrap(br) && sample_owes_whole(source, br))
-			wait = dur_longer(wait, CONFIRM_WAIT_MS + 2 * sched->metadata->took);
-	}
-	return (mono_ms){ wait > 0 ? source->wait_from.ms + wait : 0 };
-}
-
 void source_update(struct schedule *sched, mono_ms now)
 {
 	struct source_check *source = &sched->source;
@@ -777,13 +408,11 @@ void source_update(struct schedule *sched, mono_ms now)
 	for (size_t i = 0; i < sched->n_brokers; i++)
 		if (mono_since(now, sched->brokers[i]->useless_as_peer) >= CONFIRM_WAIT_MS)
 			sched->brokers[i]->useless_as_peer.ms = 0;
-	if (sched->kraft.is_on) {
-		choose_peers(sched);
+	if (sched->kraft.is_on)
 		kraft_compare_brokers(sched);
-	} else {
+	else
 		follow_successor(sched, now);
-		update_peers(sched);
-	}
+	peers_update(sched);
 	for (int i = 0; i < 2; i++) {
 		struct polled_broker *peer = target_find(sched, source->peers[i]);
 
@@ -792,7 +421,7 @@ void source_update(struct schedule *sched, mono_ms now)
 			repeat_in_first_round(&peer->slots[POLL_PEER_METADATA]);
 	}
 	for (size_t i = 0; i < sched->n_brokers; i++)
-		confirm_unlisted(sched, sched->brokers[i]);
+		unlisted_confirm(sched, sched->brokers[i]);
 	if (source->next != BROKER_NONE && !can_answer(target_find(sched, source->next))) {
 		source->next = BROKER_NONE;
 		if (sched->once) /* the source has still lost its vote */

@@ -6,6 +6,9 @@ SCHEDULE = "src/io/polls/schedule.c"
 DUE = "src/io/polls/schedule_due.c"
 SAMPLE = "src/io/polls/schedule_sample.c"
 SOURCE = "src/io/polls/schedule_source.c"
+FIRST = "src/io/polls/schedule_first.c"
+PEERS = "src/io/polls/schedule_peers.c"
+UNLISTED = "src/io/polls/schedule_unlisted.c"
 TARGET = "src/io/polls/schedule_target.c"
 KRAFT = "src/io/polls/schedule_kraft.c"
 MODEL_KRAFT = "src/core/model/model_kraft.c"
@@ -13,6 +16,7 @@ METADATA = "src/core/model/model_metadata.c"
 GRACE = "src/core/model/model_grace.c"
 FORWARDED = "src/io/kafka/forwarded.c"
 ASKS = "src/io/kafka/kclient_asks.c"
+SILENCE = "src/io/kafka/kclient_silence.c"
 LINKS = "src/io/kafka/kclient_links.c"
 TRANSIENTS = "src/core/health/transients.c"
 SILENCES = "src/core/timeline/silences.c"
@@ -42,8 +46,8 @@ REMOVALS = {
     "V9": always("src/batch/commands/cmd_safe_to_stop.c", "wi->doubt.kind != STOP_NO_MIN_ISR"),
     "V10": never("src/core/health/whatif.c", "wi->doubt.kind == STOP_PENDING"),
     "V11": never(FRESHNESS, "!is_confirmed(cl, asked)"),
-    "V12": never(FRESHNESS, "confirmed.ms + RECENT_MS < as_of.ms"),
-    "S1": (SOURCE, "wait > 0 ? source->wait_from.ms + wait : 0", "0"),
+    "V12": never(FRESHNESS, "confirmed.ms + DATA_RECENT_MS < as_of.ms"),
+    "S1": (FIRST, "wait > 0 ? source->wait_from.ms + wait : 0", "0"),
     "S2": without(DUE, "due = mono_latest(due, source_awaits_peers_until(sched))"),
     "S3": never(SOURCE, "is_repeated || is_worse(br, own)"),
     "S4": (SOURCE, "if (!is_repeated)", "if (true)"),
@@ -53,14 +57,14 @@ REMOVALS = {
     "S8": without(TARGET, " && has_agreed(source, br)"),
     "S9": without(SAMPLE, "n_chosen == md->n_topics || "),
     "S10": (SAMPLE, "*faulty = find_faulty(md)", "*faulty = NULL"),
-    "S11": (SOURCE, "now.ms + CACHE_LAG_MS", "now.ms"),
-    "S12": always(SOURCE, "peer->view.n_brokers <= sched->source.view.n_brokers"),
-    "S13": never(SOURCE, "mono_since(now, list->timer.sent) > usual"),
-    "S14": never(SOURCE, "n_moves < sched->source.n_moves"),
-    "S15": without(SCHEDULE, "source_lose_controller(sched, br->link == LINK_UP, now)"),
+    "S11": (UNLISTED, "now.ms + CACHE_LAG_MS", "now.ms"),
+    "S12": always(UNLISTED, "peer->view.n_brokers <= sched->source.view.n_brokers"),
+    "S13": never(FIRST, "mono_since(now, list->timer.sent) > usual"),
+    "S14": never(FIRST, "n_moves < sched->source.n_moves"),
+    "S15": without(SCHEDULE, "first_lose_controller(sched, br->link == LINK_UP, now)"),
     "S16": never(SOURCE, "br->id == own->controller"),
     "S17": never(SOURCE, "second->differs_since.ms > asked.ms"),
-    "S18": never(SOURCE, "br->differs_since.ms && br->compared.ms >= source->questioned.ms"),
+    "S18": never(PEERS, "br->differs_since.ms && br->compared.ms >= source->questioned.ms"),
     "S19": always(SAMPLE, "source->compares_all || !source->judges"),
     "S20": never(TARGET, "source_is_lost(sched)"),
     "Q1": without(KRAFT, "take_hint(sched, now)"),
@@ -75,7 +79,7 @@ REMOVALS = {
     "Q8": always(MODEL_KRAFT, "cl->kraft.is_shared || cluster_brokers_up(cl) < 2"),
     "Q9": always(MODEL_KRAFT, "!has_left_standstill || is_past_quorum"),
     "Q10": never(KRAFT, "slot == sched->kraft.quorum && is_offset_readable(sched)"),
-    "Q11": (ASKS, "first_report_of(kc, ev->u.number)", "kc->now"),
+    "Q11": without(KRAFT, "first = mono_earliest(first, br->applied_since)"),
     "Q12": never(KRAFT, "(quorum->is_refused || has_failed_soon)"),
     "F1": without(FORWARDED, "where.lookup_timeout_ms = where.ready_timeout_ms;"),
     "F2": without(FORWARDED, "kasks_ping(kc->links[i])"),
@@ -94,9 +98,9 @@ REMOVALS = {
     "H9": never(GRACE, "has_overslept(now.ms - cl->election_until.ms)"),
     "H10": never(FORWARDED, "needs->controller == fw->broker"),
     "H11": without(METADATA, " || cluster_may_be_migrating(cl)"),
-    "L1": always(ASKS, "!at.ms || now.ms < at.ms"),
-    "L2": without(ASKS, "has_overslept(mono_since(now, at)) || "),
-    "L3": (ASKS, "if (!as || expected(ln, as) < 0)",
+    "L1": always(SILENCE, "!at.ms || now.ms < at.ms"),
+    "L2": without(SILENCE, "has_overslept(mono_since(now, at)) || "),
+    "L3": (SILENCE, "if (!as || expected(ln, as) < 0)",
            "if (!as || expected(ln, as) < 0 || kconn_is_hearing(ln->conn))"),
     "L4": without(DUE, "took = dur_sooner(waited, slot->waited)"),
     "L5": (LINKS, "continue;\n\t\tln->wants_back = false;\n\t\tif (!ln->conn || ln->map == LINK_MAP_PENDING"
@@ -106,15 +110,15 @@ REMOVALS = {
     "L6": never("src/app/world/recorder.c", "sees_cluster(rc) && cluster_is_cut_off(cl)"),
     "L7": always(SILENCES, "cluster_last_heard(cl).ms >= si->noticed.ms"),
     "L8": never(SILENCES, "length && !same->ev.after"),
-    "L9": without(ASKS, " || is_behind_answer(ln)"),
-    "L10": (ASKS, "if (!ln->is_silent)\n", "if (!ln->is_silent || (ln->calls.n > 0 && oldest_out(ln)))\n"),
+    "L9": without(SILENCE, " || is_behind_answer(ln)"),
+    "L10": (SILENCE, "if (!ln->is_silent)\n", "if (!ln->is_silent || (ln->calls.n > 0 && oldest_out(ln)))\n"),
     "L11": never(ASKS, "call->sent.ms < as->asked.ms"),
     "G1": (TRANSIENTS, "return found.lacks_controller || found.suspected || map_count(found.partitions) > 0",
            "return false"),
     "G2": without(GRACE, "begin(md, tp, pt, dur_longer(MODEL_GRACE_MS, cluster_cache_delay(&md->cl)))"),
     "G3": always(GRACE, "!applies"),
     "G4": (METADATA, "if (may_move)\n", "if (false)\n"),
-    "G5": without(METADATA, "te->md->cl.short_topic_at = te->ev->seen"),
+    "G5": without(METADATA, "te->md->cl.moves_doubted_at = te->ev->seen"),
     "G6": never(TRANSIENTS, "found.n_unlisted_moves > last->n_unlisted_moves"),
     "G7": ("src/batch/batch.c", "from.ms + TRANSIENT_MS", "rs->last_begun.ms + TRANSIENT_MS"),
 }
