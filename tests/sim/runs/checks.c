@@ -315,20 +315,6 @@ static void check_restored(
 				before[s] ? before[s] : "unset");
 }
 
-/* The first run mistakes a listed copy of the second run for another tool's move. */
-static bool second_run_has_listed_copy(struct world *w, int32_t id)
-{
-	EACH_PART (w, pt) {
-		const char *list = pt->topic->preset_list;
-		unsigned added = replicas_mask(&pt->target) & ~replicas_mask(&pt->original);
-		bool is_listed = list && strstr(list, arena_printf(w->ar, "%d:%d", pt->id, id));
-
-		if (pt->owner == &w->processes[1] && is_listed && (added & BIT(id)))
-			return true;
-	}
-	return false;
-}
-
 size_t count_notes(const struct process *pr, const char *part)
 {
 	size_t n = 0;
@@ -338,28 +324,10 @@ size_t count_notes(const struct process *pr, const char *part)
 	return n;
 }
 
-static bool has_warned_of_dropped_rate(struct world *w, int32_t id)
-{
-	const char *rate = w->brokers[id].config_before[THROTTLE_FOLLOWER_RATE];
-
-	if (!rate)
-		return false;
-	const char *warning = arena_printf(w->ar, "won't restore %s=%s on broker %d,",
-		throttle_setting_name(THROTTLE_FOLLOWER_RATE), rate, id);
-
-	EACH_PROCESS (w, pr)
-		if (count_notes(pr, warning))
-			return true;
-	return false;
-}
-
 static void check_broker_restored(struct world *w, int32_t id)
 {
 	struct sim_broker *br = &w->brokers[id];
-	bool may_drop = second_run_has_listed_copy(w, id) && has_warned_of_dropped_rate(w, id);
 
-	if (!br->config[THROTTLE_FOLLOWER_RATE] && may_drop)
-		br->config_before[THROTTLE_FOLLOWER_RATE] = NULL;
 	check_restored(w, arena_printf(w->ar, "broker %d", id), br->config, br->config_before);
 }
 

@@ -10,6 +10,7 @@
 #include "barrier.h"
 
 enum { ROUNDS = 2, REPEATS_MAX = 4, SLOW_MS = 1000 };
+enum { USUAL_LAG_MS = 500 }; /* a broker without a backlog has applied a write by then */
 
 static bool is_hidden(const struct rate_view *rv)
 {
@@ -115,10 +116,16 @@ static bool is_slow(struct driver *dr, const struct rate_view *rv)
 	bool is_by_marker = rv->memo->barrier.is_by_marker;
 	const struct setting_memo *memo = is_by_marker ? marker_memo(dr, rv) : rv->memo;
 
-	return rv->br &&
-		(is_by_marker ? memo->attempt.not_before.ms != 0
-			      : !is_applied(rv) || rate_is_pending(rv)) &&
-		mono_since(rv->br->settings_fact.seen, memo->answered_at) > SLOW_MS;
+	if (!rv->br)
+		return false;
+	const struct fact *settings = &rv->br->settings_fact;
+	dur_ms lag = mono_since(settings->seen, memo->answered_at) - settings->round_trip;
+
+	if (lag <= USUAL_LAG_MS)
+		return false;
+	if (is_by_marker)
+		return memo->attempt.not_before.ms != 0;
+	return !is_applied(rv) || rate_is_pending(rv);
 }
 
 /* Each older notification can end one round. So the rounds repeat while the broker is slow. */

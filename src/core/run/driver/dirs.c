@@ -153,17 +153,21 @@ static void explain_missing_move(struct driver *dr, const struct dir_replica *re
 }
 
 /* A restart makes a broker forget a placement. By then, the partition has given up its slot. */
-static bool has_slot(const struct run *run, const struct run_part *part)
+static bool has_slot(const struct driver *dr, const struct run_part *part)
 {
-	const size_t *n = run->by_state;
+	const size_t *n = dr->run->by_state;
+	size_t n_taken = n[PART_SUBMITTED] + n[PART_UNKNOWN] + n[PART_COPYING];
 
-	return part->state != PART_IN_SYNC || !run->settings.plan.parallel ||
-		n[PART_SUBMITTED] + n[PART_UNKNOWN] + n[PART_COPYING] < run->settings.plan.parallel;
+	if (part->state != PART_IN_SYNC || !dr->run->settings.plan.parallel)
+		return true;
+	for (size_t i = 0; i < dr->n_tasks; i++)
+		n_taken += dr->tasks[i]->part->state == PART_WAITING; /* it is about to start */
+	return n_taken < dr->run->settings.plan.parallel;
 }
 
 static bool may_begin(const struct driver *dr, const struct task *task)
 {
-	return dr->run->mode != RUN_PAUSED && has_slot(dr->run, task->part) &&
+	return dr->run->mode != RUN_PAUSED && has_slot(dr, task->part) &&
 		(part_keeps_replicas(task->part) || drive_is_past(dr, task->arrived_at, EPOCH_MS));
 }
 

@@ -223,9 +223,10 @@ struct setting_memo {
 	bool is_accepted;     /* Kafka has confirmed that write */
 	bool is_unseen;       /* the facts have never shown it */
 	bool was_in_place, is_foreign;
-	unsigned n_orders;  /* of the driver, when the setting was last in place */
-	unsigned n_repeats; /* of the last write, after Kafka had confirmed it */
-	unsigned n_repairs; /* of the driver plus one, when a list was last written */
+	bool may_be_borrowed; /* another tool has listed a copy for the previous rate */
+	unsigned n_orders;    /* of the driver, when the setting was last in place */
+	unsigned n_repeats;   /* of the last write, after Kafka had confirmed it */
+	unsigned n_repairs;   /* of the driver plus one, when a list was last written */
 	mono_ms answered_at, clean_since;
 	unsigned in_force_for;  /* the driver's rate_order, when the broker last showed the rate */
 	struct barrier barrier; /* of a rate */

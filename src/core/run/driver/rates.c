@@ -213,6 +213,18 @@ static bool is_before_unused(
 	return serves_foreign_move(dr, rv) == KNOW_ABSENT;
 }
 
+/* An entry in a list may be left over, so only a copy that has begun shows a temporary rate. */
+static void confirm_borrowed(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
+{
+	if (!rv->memo->may_be_borrowed)
+		return;
+	if (rv->setting == THROTTLE_FOLLOWER_RATE && !receives_foreign_copy(dr, rv->id))
+		return;
+	rv->memo->may_be_borrowed = false;
+	rate->is_borrowed = true;
+	dr->run->gen++;
+}
+
 /* A previous rate that its owner has given up would stay for good if the run restored it. */
 static void review_before(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
@@ -220,6 +232,7 @@ static void review_before(struct driver *dr, struct run_rate *rate, const struct
 	bool is_restoring = drive_is_closing(dr) || !run_throttle(dr->run, rv->setting);
 	const char *why;
 
+	confirm_borrowed(dr, rate, rv);
 	if (!rate->before || !(is_certain || replaced_run_rate(rate)))
 		return;
 	if (is_certain && !rv->present)
@@ -242,9 +255,9 @@ static struct run_rate *open_rate(
 {
 	struct run *run = dr->run;
 	const char *before = rv->present;
-	bool is_marked = rate_mark_of(rv->number) != RATE_UNMARKED;
-	bool is_borrowed = is_marked || (before && serves_foreign_move(dr, rv) == KNOW_PRESENT);
+	bool is_borrowed = rate_mark_of(rv->number) != RATE_UNMARKED;
 
+	rv->memo->may_be_borrowed = before && serves_foreign_move(dr, rv) == KNOW_PRESENT;
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_rate *other = rate_of_other(dr, i, rv);
 
@@ -253,6 +266,7 @@ static struct run_rate *open_rate(
 				(!rv->present && other->wanted))) {
 			before = other->before;
 			is_borrowed = other->is_borrowed;
+			rv->memo->may_be_borrowed = false;
 		}
 	}
 	if (!rate) {
@@ -262,6 +276,7 @@ static struct run_rate *open_rate(
 	rate->before = before ? arena_strdup(run->ar, before) : NULL;
 	rate->is_restored = false;
 	rate->is_borrowed = is_borrowed;
+	confirm_borrowed(dr, rate, rv);
 	memset(rate->values, 0, sizeof(rate->values));
 	rv->memo->was_in_place = false;
 	rv->memo->barrier.passed.ms = 0;
@@ -499,7 +514,8 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 
 	if (rv->setting == THROTTLE_FOLLOWER_RATE)
 		drive_broker(dr, rv->id)->shares_rate = is_of_another_run(dr, rv) ||
-			rv->memo->is_foreign || (rate->is_borrowed && rate->before);
+			rv->memo->is_foreign || rv->memo->may_be_borrowed ||
+			(rate->is_borrowed && rate->before);
 	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
 	follow_order(dr, rv, is_written && (!needed || shows_needed_rate(rate, rv, needed)));
 	if (!is_settled && (is_closing || needed))

@@ -65,11 +65,16 @@ static int64_t writes_of(const struct driver *dr, const struct task *task)
 	return larger(early, bytes / UNMEASURED_SECONDS);
 }
 
-/* The last copy of a listed partition ends the move. The others only change the ISR. */
+/*
+ * The last copy of a listed partition ends the move. The others only change the ISR. If the request
+ * was lost, the copies have never begun.
+ */
 static bool copies_may_end_unseen(const struct driver *dr, const struct task *task)
 {
 	size_t n = 0;
 
+	if (task->part->state == PART_UNKNOWN)
+		return true;
 	for (size_t i = 0; i < task->part->target.n_replicas; i++)
 		n += task_copies_to(task, task->part->target.replicas[i]);
 	return !task->tp || (n > 1 && cluster_isr_delay(dr->cl) > 0);
