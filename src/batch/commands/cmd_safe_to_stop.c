@@ -6,6 +6,7 @@
 #include "batch/job.h"
 #include "batch/wait.h"
 #include "core/cluster/types/id_list.h"
+#include "core/cluster/unlisted.h"
 #include "core/health/transients.h"
 #include "core/pattern/pattern.h"
 #include "core/traffic/traffic.h"
@@ -23,10 +24,10 @@ enum { MOST_RECHECKS = 3 };
 struct stop_job {
 	struct stop_question question;
 	struct whatif wi;
-	struct whatif_text text;     /* in wi.ar */
-	struct effect *rows;         /* those to print; wi owns them */
-	mono_ms recheck_at;          /* another answer has contradicted Metadata; {0}: none has */
-	uint64_t rechecked_progress; /* controller_progress, when that was noticed */
+	struct whatif_text text;  /* in wi.ar */
+	struct effect *rows;      /* those to print; wi owns them */
+	mono_ms recheck_at;       /* another answer has contradicted Metadata; {0}: none has */
+	uint64_t rechecked_state; /* topic_state, when that was noticed */
 	int n_rechecks;
 };
 
@@ -182,15 +183,38 @@ static bool awaits_caches(const struct batch_job *job)
 	return job->mono.ms < job->stop->recheck_at.ms;
 }
 
-/* A second topic may have been created or deleted during the last recheck. */
+/* A topic may have been created or deleted between the two answers, so both are read again. */
+static bool rechecks_unlisted(const struct batch_job *job)
+{
+	const struct stop_job *stop = job->stop;
+	const struct broker *br = cluster_broker_find(job->cl, stop->wi.doubt.node);
+	bool awaits_metadata =
+		evidence_since(job->cl, EVIDENCE_SOURCE, stop->recheck_at).gap == GAP_PENDING;
+
+	if (misses_topic(job))
+		return awaits_metadata;
+	if (stop->wi.doubt.kind != STOP_UNLISTED || !br ||
+		cluster_broker_accepts(br) != KNOW_PRESENT)
+		return false;
+	return br->disks_asked.ms < stop->recheck_at.ms || awaits_metadata;
+}
+
+/* Changes when a topic is created or deleted, and when a move starts or ends. */
+static uint64_t topic_state(const struct cluster *cl)
+{
+	return controller_progress(cl) + unlisted_total(cl) + topic_count(&cl->totals, PT_MOVING);
+}
+
+/* The contradiction counts when it has lasted through a recheck, and nothing has changed. */
 static bool may_recheck(const struct batch_job *job)
 {
 	const struct stop_job *stop = job->stop;
 
 	if (stop->n_rechecks == 0)
 		return true;
-	return stop->n_rechecks < MOST_RECHECKS &&
-		controller_progress(job->cl) != stop->rechecked_progress;
+	if (stop->n_rechecks == MOST_RECHECKS || rechecks_unlisted(job))
+		return false;
+	return topic_state(job->cl) != stop->rechecked_state;
 }
 
 static void ask_again(struct batch_job *job)
@@ -204,7 +228,7 @@ static void ask_again(struct batch_job *job)
 	/* Rule V9. */
 	if ((stop->wi.doubt.kind == STOP_UNLISTED || misses_topic(job)) && may_recheck(job)) {
 		stop->recheck_at.ms = job->mono.ms + CACHE_LAG_MS;
-		stop->rechecked_progress = controller_progress(job->cl);
+		stop->rechecked_state = topic_state(job->cl);
 		stop->n_rechecks++;
 	}
 	mono_ms recheck = awaits_caches(job) ? (mono_ms){ 0 } : stop->recheck_at;
@@ -226,22 +250,6 @@ static void ask_again(struct batch_job *job)
 	mem_free(&topics);
 	if (stop->wi.awaits_offsets && job->cl->traffic->round == job->cl->traffic->n_rounds)
 		session_refresh_groups(job->world.ss, 0);
-}
-
-/* A topic may have been created or deleted between the two answers, so both are read again. */
-static bool rechecks_unlisted(const struct batch_job *job)
-{
-	const struct stop_job *stop = job->stop;
-	const struct broker *br = cluster_broker_find(job->cl, stop->wi.doubt.node);
-	bool awaits_metadata =
-		evidence_since(job->cl, EVIDENCE_SOURCE, stop->recheck_at).gap == GAP_PENDING;
-
-	if (misses_topic(job))
-		return awaits_metadata;
-	if (stop->wi.doubt.kind != STOP_UNLISTED || !br ||
-		cluster_broker_accepts(br) != KNOW_PRESENT)
-		return false;
-	return br->disks_asked.ms < stop->recheck_at.ms || awaits_metadata;
 }
 
 /* The source may be the only broker that lags, or that names a lost controller. */
