@@ -39,4 +39,14 @@ state slow-2=3.2
 ok 'a console names a slow broker, which is no outage' wait_text -E ' HEALTHY .*broker 2 is slow'
 state paused-2
 ok '... and a silent one' wait_text "broker 2 doesn't answer"
+terminals_stop
+
+state kraft
+console_start --bootstrap-server "$address"
+wait_text '3 topics'
+keys 1
+wait_text ' HEALTHY'
+state kraft slow-1=3.2
+ok 'on KRaft, the broker that gives the metadata is slow too' wait_text -E ' HEALTHY .*broker 1 is slow'
+is '... and is never called silent' "$(sed -n '/broker 1: no answer to/p' "$scratch/console.log")" ''
 done_testing

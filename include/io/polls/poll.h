@@ -35,7 +35,7 @@ struct poll_type {
 	enum poll_on_kraft on_kraft;
 	enum poll_view view;
 	dur_ms hint_apart;      /* not 0: due after a hint, but this long after the last poll */
-	dur_ms silent;          /* replaces poll_times.silent, if it isn't 0 */
+	dur_ms late;            /* not 0: without an answer by then, other brokers take the polls */
 	bool follows_hints;     /* for its pace, a hint (hint.h) counts as a change */
 	bool is_only_alone;     /* never sent with ZooKeeper; implied by POLL_ONLY_ON_KRAFT */
 	bool needs_operate;     /* it validates a change */

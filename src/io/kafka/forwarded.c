@@ -185,7 +185,7 @@ static void connect_broker(struct forwarded *fw, const struct klink *link)
 
 static bool answers_polls(const struct klink *link)
 {
-	return link && link->state == LINK_UP && !link->is_silent;
+	return link && link->state == LINK_UP && link->answering == ANSWERS_IN_TIME;
 }
 
 /* 0: the broker can't forward. After a failure, the first bootstrap server may be the only link. */

@@ -18,7 +18,8 @@ enum guarded_step {
 	GUARDED_IDLE,
 	GUARDED_CLAIMING, /* connecting, or waiting for the request of another process */
 	GUARDED_SENT,
-	GUARDED_OVERDUE
+	GUARDED_OVERDUE,
+	GUARDED_STUCK /* it is overdue, although ZooKeeper works */
 };
 
 struct guarded {
@@ -183,8 +184,9 @@ static size_t list_brokers(const struct guarded *guard, int32_t *ids)
 			: klink_find(kc,
 				  i == 0 && guard->conn ? guard->request.broker : kc->controller);
 
-		if (link && link->id >= 0 && link->state != LINK_FAILED && !link->is_silent &&
-			(is_any || link->id == kc->controller))
+		if (!link || link->id < 0 || link->state == LINK_FAILED)
+			continue;
+		if (link->answering == ANSWERS_IN_TIME && (is_any || link->id == kc->controller))
 			ids[n++] = link->id;
 	}
 	return n;
@@ -328,15 +330,29 @@ static void become_overdue(struct guarded *guard)
 		report_overdue(guard, &guard->calls.v[i]);
 }
 
-/* Each of these shows that ZooKeeper works, so only this broker or connection is stuck. */
+static bool is_overdue(const struct guarded *guard)
+{
+	return guard->step == GUARDED_OVERDUE || guard->step == GUARDED_STUCK;
+}
+
 static void check_overdue(struct guarded *guard)
 {
 	const struct kclient *kc = guard->kc;
+	bool is_open = unanswered_is_open(&guard->request);
+	bool is_listed = klink_find(kc, guard->request.broker);
 
-	enter(guard, GUARDED_OVERDUE, OVERDUE_CHECK_MS);
-	if (klink_find(kc, guard->request.broker) && kc->controller == guard->controller &&
-		unanswered_is_open(&guard->request))
+	/* Each other case shows that ZooKeeper works, so only this broker or connection is stuck.
+	 */
+	if (is_open && is_listed && kc->controller == guard->controller) {
+		enter(guard, GUARDED_OVERDUE, OVERDUE_CHECK_MS);
 		return;
+	}
+	/* After a lost network, the answer follows the new Metadata. Only that answer clears the
+	 * note. */
+	if (is_open && is_listed && guard->step == GUARDED_OVERDUE) {
+		enter(guard, GUARDED_STUCK, OVERDUE_CHECK_MS);
+		return;
+	}
 	kconn_free(&guard->conn);
 	enter(guard, GUARDED_IDLE, -1); /* the call begins again */
 }
@@ -356,7 +372,7 @@ static void turn_connection(struct guarded *guard)
 	klinks_take_failure(guard->kc, guard->conn, &err);
 	kconn_free(&guard->conn);
 	/* A request stays in the note, because its thread on the broker may still be blocked. */
-	if (guard->step == GUARDED_OVERDUE)
+	if (is_overdue(guard))
 		fail(guard, DOUBT_ZOOKEEPER, err.text);
 	else if (guard->step == GUARDED_SENT || is_awaited)
 		fail(guard, DOUBT_NONE, err.text);
@@ -365,7 +381,7 @@ static void turn_connection(struct guarded *guard)
 void guarded_send(struct guarded *guard, const struct read_call *call)
 {
 	call_queue_push(&guard->calls, call);
-	if (guard->step == GUARDED_OVERDUE)
+	if (is_overdue(guard))
 		report_overdue(guard, call);
 }
 

@@ -220,7 +220,7 @@ static const struct broker_address *anybody(const struct kclient *kc)
 	for (size_t i = 0; i < l->n; i++) {
 		const struct klink *ln = klink_find(kc, l->v[i].id);
 
-		if (ln && ln->state == LINK_UP && !(kc->is_kraft && ln->is_silent))
+		if (ln && ln->state == LINK_UP && !(kc->is_kraft && ln->answering != ANSWERS_IN_TIME))
 			return &l->v[i];
 	}
 	return l->n > 0 ? &l->v[0] : NULL;

@@ -89,7 +89,7 @@ void klink_tell(struct klink *ln)
 	li.map = ln->map;
 	li.is_held = ln->is_held;
 	servers_text(ln->host, ln->port, li.address, sizeof(li.address));
-	if (ln->state != LINK_UP || ln->is_silent)
+	if (ln->state != LINK_UP || ln->answering == ANSWERS_NOT)
 		put_error(ln, &li);
 	ln->told_at = ln->kc->now;
 	kclient_emit(ln->kc, event_link(klink_broker(ln), &li, ln->kc->now, clock_wall()));
@@ -98,7 +98,7 @@ void klink_tell(struct klink *ln)
 static void set_state(struct klink *ln, enum link_state state)
 {
 	ln->state = (uint8_t)state;
-	ln->is_silent = false;
+	ln->answering = ANSWERS_IN_TIME;
 	klink_tell(ln);
 	if (state != LINK_CONNECTING)
 		kasks_report_lost_probe(ln);

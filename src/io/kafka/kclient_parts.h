@@ -35,7 +35,13 @@ struct kask {
 	mono_ms asked;
 	bool is_out;
 	size_t next_subject;      /* of a poll that goes to each broker */
-	dur_ms took;              /* the last time; -1: it was never answered */
+	dur_ms took;              /* the last time, without the wait behind other requests; -1: it was never answered */
+};
+
+enum answering {
+	ANSWERS_IN_TIME,
+	ANSWERS_LATE, /* other brokers take its polls */
+	ANSWERS_NOT   /* the model knows that too, and `err` names the request */
 };
 
 /* The connection to one broker. */
@@ -47,7 +53,7 @@ struct klink {
 	struct kconn *conn;       /* NULL: none */
 	bool is_ready;            /* takes part in the next turn */
 	bool has_lost;            /* a request, in this turn */
-	bool is_silent;           /* that is told; `err` says of what */
+	enum answering answering;
 	mono_ms listened;         /* for silence it counts from here: before, we did not listen ourselves */
 	uint8_t state;            /* enum link_state */
 	uint8_t step;             /* as in struct link_info, like is_held */
@@ -63,6 +69,7 @@ struct klink {
 	mono_ms retry_at;
 	bool wants_back;          /* it was lost while in use: back without anything being due */
 	mono_ms up_at, last_answer, told_at;
+	mono_ms answer_before;    /* the one before the last */
 	dur_ms latency;           /* -1 unknown */
 	struct err err;           /* of the last failure */
 	bool is_err_own;          /* a connection to this broker has wrapped `err` with its name and address */
@@ -207,7 +214,7 @@ struct kask *kasks_open(struct kask *as);
 /* Of a poll or a ping on the broker's own connection. False: the broker hasn't answered. */
 bool kasks_note_answer(struct kask *as, const struct call_result *result);
 void kasks_send_pings(struct kclient *kc);
-/* When the broker is to be called silent, were there nothing to hear until then; {0}: never. */
+/* When the broker is to be called late or silent, were there nothing to hear until then; {0}: never. */
 mono_ms kasks_silent_at(const struct klink *ln);
 /* The answer to a request from `sent` or before has been arriving, and may fill kafops's link. */
 bool kasks_is_behind_answer(const struct kclient *kc, mono_ms sent, mono_ms since);

@@ -50,10 +50,18 @@ static dur_ms expected(const struct klink *ln, const struct kask *as)
 
 static dur_ms silence_limit(const struct klink *ln, const struct kask *as)
 {
-	bool has_own = as != &ln->ping && !kconn_is_hearing(ln->conn);
-	dur_ms own = has_own ? poll_types[as->kind]->silent : 0;
+	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST, ln->kc->times.silent);
+}
 
-	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST, own ? own : ln->kc->times.silent);
+/* Rule L12. Leaving a broker is harmless, so that can come before the alarm. */
+static dur_ms next_limit(const struct klink *ln, const struct kask *as)
+{
+	dur_ms late = poll_types[as->kind]->late;
+	bool may_be_late = late && as != &ln->ping && !kconn_is_hearing(ln->conn);
+
+	if (!may_be_late || ln->answering == ANSWERS_LATE)
+		return silence_limit(ln, as);
+	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST, late);
 }
 
 static bool is_console(const struct kclient *kc)
@@ -90,7 +98,8 @@ mono_ms kasks_too_slow_at(const struct klink *ln)
 
 mono_ms kasks_silent_at(const struct klink *ln)
 {
-	const struct kask *as = ln->is_silent || ln->state != LINK_UP ? NULL : oldest_out(ln);
+	bool is_awaited = ln->state == LINK_UP && ln->answering != ANSWERS_NOT;
+	const struct kask *as = is_awaited ? oldest_out(ln) : NULL;
 	mono_ms from;
 
 	if (awaits_handshake(ln)) {
@@ -101,7 +110,7 @@ mono_ms kasks_silent_at(const struct klink *ln)
 	if (!as || expected(ln, as) < 0)
 		return (mono_ms){ 0 };
 	from = mono_latest(mono_latest(as->asked, kconn_heard(ln->conn)), ln->listened);
-	return (mono_ms){ from.ms + silence_limit(ln, as) };
+	return (mono_ms){ from.ms + next_limit(ln, as) };
 }
 
 /* Rule L9. */
@@ -139,6 +148,11 @@ void kasks_note_silence(struct klink *ln)
 		return;
 	}
 	as = oldest_out(ln);
+	if (as && next_limit(ln, as) < silence_limit(ln, as)) {
+		ln->answering = ANSWERS_LATE;
+		schedule_silent(ln->kc->polls, ln->id, true, now);
+		return;
+	}
 	err_init(&ln->err);
 	ln->is_err_own = false;
 	if (!as) {
@@ -153,7 +167,7 @@ void kasks_note_silence(struct klink *ln)
 		silence_limit(ln, as) < 1000 ? UNITS_LIMIT(silence_limit(ln, as))
 					     : UNITS_DUR(silence_limit(ln, as)));
 	log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ln->err.text);
-	ln->is_silent = true;
+	ln->answering = ANSWERS_NOT;
 	schedule_silent(ln->kc->polls, ln->id, true, now);
 	klink_tell(ln);
 }
@@ -165,7 +179,7 @@ mono_ms kasks_bypass_at(const struct klink *ln)
 
 	if (!is_behind_round || !at.ms || ln->state != LINK_UP)
 		return (mono_ms){ 0 };
-	return (mono_ms){ at.ms - silence_limit(ln, oldest_out(ln)) / 2 };
+	return (mono_ms){ at.ms - next_limit(ln, oldest_out(ln)) / 2 };
 }
 
 static void take_bypass_result(
@@ -195,10 +209,10 @@ void kasks_bypass(struct klink *ln)
 /* Rule L10. */
 void kasks_end_silence(struct klink *ln)
 {
-	if (!ln->is_silent)
+	if (ln->answering == ANSWERS_IN_TIME)
 		return;
 	log_put(LOG_INFO, "kclient", "%s: answers again", kconn_name(ln->conn));
-	ln->is_silent = false;
+	ln->answering = ANSWERS_IN_TIME;
 	ln->listened = ln->kc->now;
 	err_init(&ln->err);
 	schedule_silent(ln->kc->polls, ln->id, false, ln->kc->now);
@@ -210,6 +224,19 @@ struct kask *kasks_open(struct kask *as)
 	as->asked = as->ln->kc->now;
 	as->is_out = true;
 	return as;
+}
+
+/* Rule L1. Silence counts from the last byte, so the wait behind other requests is left out. */
+static dur_ms own_time(const struct klink *ln, const struct kask *as)
+{
+	const struct kclient *kc = ln->kc;
+	dur_ms round_trip = ln->latency;
+
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (kc->links[i]->state == LINK_UP)
+			round_trip = dur_sooner(round_trip, kc->links[i]->latency);
+	return dur_longer(
+		mono_since(kc->now, mono_latest(as->asked, ln->answer_before)), round_trip);
 }
 
 bool kasks_note_answer(struct kask *as, const struct call_result *result)
@@ -226,7 +253,8 @@ bool kasks_note_answer(struct kask *as, const struct call_result *result)
 	if (result->end != CALL_ANSWERED && result->end != CALL_UNUSABLE)
 		return false;
 	kc->was_answered = true;
-	ln->latency = as->took = mono_since(kc->now, as->asked);
+	ln->latency = mono_since(kc->now, as->asked);
+	as->took = own_time(ln, as);
 	if (as != &ln->ping)
 		kc->took[as->kind] = as->took;
 	if (!kc->first_report.ms && is_about_broker(as->kind))

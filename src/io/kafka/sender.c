@@ -27,6 +27,7 @@ static void on_link_answer(void *ctx, const struct kconn_answer *answer)
 		result.err = *answer->err;
 	} else {
 		result = request_decode(ln->kc, &call, ln->id, answer);
+		ln->answer_before = ln->last_answer;
 		ln->last_answer = ln->kc->now;
 		kasks_end_silence(ln);
 	}

@@ -293,7 +293,7 @@ static void lane_turn(struct kclient *kc, struct step_lane *lane)
 	/* The other routes have time limits of their own. */
 	if (delay > 0 || is_off_link)
 		lane->heard.ms = kc->now.ms + delay;
-	if (!ln || ln->state == LINK_FAILED || ln->is_silent) {
+	if (!ln || ln->state == LINK_FAILED || ln->answering == ANSWERS_NOT) {
 		give_up(kc, lane, ln ? klink_why(ln) : why_no_link(kc));
 	} else if (ln->state != LINK_UP && lane->n_open > 0) {
 		give_up(kc, lane, "the connection was lost");

@@ -39,7 +39,7 @@ const struct poll_type poll_applied = {
 	.read.encode = encode_applied,
 	.read.decode = decode_applied,
 	.pace = { .every = 125 },
-	.silent = STANDSTILL_MS,
+	.late = STANDSTILL_MS,
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.asked_with = ASK_METADATA,
 };

@@ -58,8 +58,6 @@ static const char *choose_link(struct history *history)
 	history->link.delay = draw(random, least.delay, most.delay);
 	history->link.transfer = draw(random, least.transfer, most.transfer);
 	history->link.work = draw(random, least.work, most.work);
-	/* After a fast start, a delay of 2 s is silence (rule L1). */
-	history->link.work = MIN(history->link.work, 1990);
 	history->link.lookup = draw(random, least.lookup, most.lookup);
 	return links[kind].name;
 }
