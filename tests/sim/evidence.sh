@@ -23,27 +23,14 @@ for seed in 10698 12489 22211 22798 25293 25855 27649 28516 33458 36074 38401 50
     700955 701877 702450 702870 703312 704938 900498 1103489 1103862 1104281 1204753 1206095 1600882 \
     1605420 1605787 3100810 3101003 3101522 3202257 3301069 3303944 3402353 3403444 3403566 3500533 \
     3504321 3601353 3602360 3801871 3802731 3803025 3804175 3806235 3806242 3807332 3807388 3808010 \
-    3808100 3810508 3813303 3814788 4004010 4104311 4107498 4111138 4121998 4126155 4126171 4131325 \
-    4133868 4134376 4134942 4142046 4142345 4156330 4161101 4162648 4167562 4183696 4184066 4203232 \
-    4207540 4510728 4520255 4523295 4532401 4537131 4539833 4543427 4547923 4555183 4562562 4583086 \
-    4583809 4591986 4629991 4633488 5003778 5504666; do
+    3808100 3810508 3813303 3814788 4004010 4104311 4107498 4111138 4119834 4121998 4126155 4126171 \
+    4131325 4133868 4134376 4134942 4139370 4142046 4142345 4156330 4161101 4162648 4167562 4179651 \
+    4183696 4184066 4198931 4203232 4207540 4268731 4510728 4520255 4523295 4532401 4537131 4539833 \
+    4543427 4547923 4555183 4562562 4583086 4583809 4591986 4629991 4633488 4682291 5003778 5007519 \
+    5504666 5505748 7001280 7004268 7006114 7006304 7009982 7010016 7012348 7017699 7507104; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
-# Two requests that need ZooKeeper are lost with the network, so kafops sends none for a minute.
-ok 'history 4119834 still gets its answer late' grep -q 'no answer when healthy' <(failures 1 4119834)
-# The only broker that is left has an old cache, which names a dead controller.
-ok 'history 4139370 still blames the controller' grep -q 'no working controller' <(failures 1 4139370)
-# The only broker that is left lags, and shows the stops of the others after they have returned.
-ok 'history 4179651 still repeats an event' grep -q 'the event broker-down' <(failures 1 4179651)
-# On KRaft, Metadata is newer than its source's last offset, and a frozen broker has that offset.
-ok 'history 4682291 still repeats an event' grep -q 'the event broker-down' <(failures 1 4682291)
 # Moves onto a dead broker end between Metadata and their list, and have no partition to compare with.
 ok 'history 5006739 still counts too many partitions' grep -q '25 under-replicated' <(failures 1 5006739)
-# The causes of these two are unknown.
-for seed in 5007519 5505748; do
-    ok "history $seed still invents a fault" grep -q 'invented fault' <(failures 1 "$seed")
-done
-# On a full link, the time for silence ends between two answers of other brokers.
-ok 'history 4198931 still calls a broker silent' grep -q "doesn't answer" <(failures 1 4198931)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

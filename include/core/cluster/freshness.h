@@ -103,6 +103,8 @@ const char *cluster_stale_reason(const struct cluster *cl);
 const char *cluster_id_advice(const struct cluster *cl);
 /* The brokers answer, but their data is stale because no controller works. */
 bool cluster_awaits_controller(const struct cluster *cl);
+/* The controller's broker doesn't answer, and no second broker has named it since. */
+bool cluster_doubts_silent_controller(const struct cluster *cl);
 /* Why the data is stale if it comes from the brokers' caches, or NULL. */
 const char *cluster_cache_doubt(const struct cluster *cl);
 /* Takes the reason of GAP_UNPROBED. */

@@ -28,6 +28,11 @@ static const struct evidence no_controller = { GAP_NO_CONTROLLER, "no working co
 	"No controller answers, so the data may be old. "
 	"Try again when the cluster has a working controller." };
 
+static const struct evidence silent_controller = { GAP_NO_CONTROLLER,
+	"the last known controller doesn't answer",
+	"The last known controller doesn't answer, so the data may be old. "
+	"Try again when a controller answers." };
+
 /* Another broker may answer at the controller's address, and deny that it is the controller. */
 static const struct evidence no_controller_or_wrong_map = { GAP_NO_CONTROLLER,
 	"no working controller, or a wrong address map that kafops can't check",
@@ -61,16 +66,47 @@ static bool has_lost_brokers(const struct cluster *cl)
 	return cl->n_links_up == 0 ? has_tried : !has_answering_broker(cl);
 }
 
+/* The probe has failed at a broker that the source, or all peers, no longer name. */
+static bool has_probed_former_controller(const struct cluster *cl)
+{
+	const struct confirmation *confirmation = &cl->confirmation;
+
+	if (!cl->lacks_controller || cl->probed < 0 || cl->controller.broker < 0)
+		return false;
+	if (cl->probed != cl->controller.broker)
+		return true;
+	/* A new controller that hangs hasn't informed the other brokers yet. */
+	if (!confirmation->controller_as_of.ms || cluster_controller_hangs(cl))
+		return false;
+	return confirmation->controller >= 0 && confirmation->controller != cl->probed;
+}
+
+/* Rule V14. An old cache can name a broker that had handed over before it failed. */
+bool cluster_doubts_silent_controller(const struct cluster *cl)
+{
+	const struct confirmation *confirmation = &cl->confirmation;
+	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
+
+	if (!confirmation->is_required || behaviour_of(cl)->has_quorum)
+		return false;
+	if (!controller || !cluster_broker_is_silent(cl, controller))
+		return false;
+	return confirmation->controller != controller->id ||
+		confirmation->controller_as_of.ms <= controller->link.last_answer.ms;
+}
+
 /* Rule V6. A source that is being replaced proves no fault. */
 static bool awaits_other_source(
 	const struct cluster *cl, const struct broker *controller, bool lacks_controller)
 {
 	bool is_first_reading = cl->asked_fact.know == KNOW_UNKNOWN;
 	/* During a migration, the caches always differ in their controller. */
-	bool is_changing =
-		cl->confirmation.is_source_changing && !cluster_controller_may_be_random(cl);
+	bool must_agree = !cluster_controller_may_be_random(cl);
+	bool is_changing = must_agree && cl->confirmation.is_source_changing;
 
 	if (is_changing && (lacks_controller || is_first_reading))
+		return true;
+	if (must_agree && has_probed_former_controller(cl))
 		return true;
 	if (!controller || !cluster_broker_is_silent(cl, controller))
 		return false;
@@ -121,8 +157,10 @@ static struct evidence staleness_of_answers(const struct cluster *cl)
 		return (struct evidence){ GAP_OLD_CACHE, "waiting for another broker",
 			"A broker has stopped answering, or reports old data, so kafops is "
 			"querying another one. Try again in a moment." };
+	if (lacks_controller && cluster_has_unchecked_map(cl))
+		return no_controller_or_wrong_map;
 	if (lacks_controller)
-		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;
+		return cluster_doubts_silent_controller(cl) ? silent_controller : no_controller;
 	if (cl->is_overdue)
 		return (struct evidence){ GAP_OLD_CACHE, "ZooKeeper may be down",
 			"A request that needs ZooKeeper on the broker has no answer. Without "

@@ -411,8 +411,10 @@ static void take_doubt(struct model *md, const struct event *ev)
 	struct cluster *cl = &md->cl;
 	bool was_overdue = cl->is_overdue, lacked_controller = cl->lacks_controller;
 
-	if (ev->kind == EV_REASSIGNING)
+	if (ev->kind == EV_REASSIGNING) {
 		cl->lacks_controller = ev->doubt != DOUBT_NONE;
+		cl->probed = ev->id;
+	}
 	if (ev->doubt == DOUBT_ZOOKEEPER) {
 		cl->is_overdue = true;
 		md->overdue_kind = ev->kind;
@@ -448,6 +450,7 @@ static void take_confirmation(struct model *md, const struct event *ev)
 	if (!ev->confirmation.is_required && md->cl.mode != MODE_KRAFT) /* a migration ends the need */
 		return;
 	if (ev->confirmation.is_source_changing != md->cl.confirmation.is_source_changing ||
+	    ev->confirmation.controller != md->cl.confirmation.controller ||
 	    ev->confirmation.is_contradicted != md->cl.confirmation.is_contradicted)
 		md->bits |= CHG_CONN | CHG_CLUSTER;
 	md->cl.confirmation = ev->confirmation;

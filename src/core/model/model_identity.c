@@ -28,6 +28,37 @@ bool model_is_behind(const struct partition *pt, const struct md_partition *mp)
 	return pt && mp->leader_epoch >= 0 && mp->leader_epoch < pt->leader_epoch;
 }
 
+/* Rule V13. Only the id shows that a topic with lower epochs isn't a new one. */
+bool model_has_higher_epochs(const struct model *md, const struct event *ev)
+{
+	const struct metadata *answer = &ev->u.metadata->md;
+	const struct cluster *cl = &md->cl;
+	bool is_behind = false;
+
+	if (cl->mode == MODE_ZOOKEEPER || ev->id == cl->metadata_from)
+		return false;
+	/* A cluster that was restored from a backup keeps its lower epochs. */
+	if (mono_since(ev->seen, cl->metadata_fact.seen) > LONG_CACHE_LAG_MS)
+		return false;
+	for (uint32_t t = 0; t < answer->n_topics; t++) {
+		const struct md_topic *mt = &answer->topics[t];
+		const struct topic *tp = cluster_topic_find(cl, mt->name);
+		struct identity id = identity_of(mt);
+
+		if (!topic_is(tp, &id))
+			continue;
+		for (uint32_t i = 0; i < mt->n_partitions; i++) {
+			const struct md_partition *mp = &mt->partitions[i];
+			const struct partition *pt = topic_partition_find(tp, mp->partition);
+
+			if (pt && mp->leader_epoch > pt->leader_epoch)
+				return false;
+			is_behind |= model_is_behind(pt, mp);
+		}
+	}
+	return is_behind;
+}
+
 bool model_is_recreated(const struct model *md, const struct topic *tp, const struct md_topic *mt,
 	const struct event *ev)
 {

@@ -119,6 +119,8 @@ void model_offsets(struct model *md, struct event *ev);
 void model_identify(struct model *md, struct topic *tp, const struct md_topic *mt);
 /* The answer is older than what the model has. */
 bool model_is_behind(const struct partition *pt, const struct md_partition *mp);
+/* The Metadata of `ev` is from another broker, whose cache is older than the model. */
+bool model_has_higher_epochs(const struct model *md, const struct event *ev);
 
 /* model_kraft.c */
 void model_applied(struct model *md, struct event *ev);

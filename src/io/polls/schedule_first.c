@@ -49,14 +49,6 @@ mono_ms source_deadline(const struct schedule *sched)
 	return (mono_ms){ wait > 0 ? source->wait_from.ms + wait : 0 };
 }
 
-static bool has_other_broker(const struct schedule *sched, int32_t id)
-{
-	for (size_t i = 0; i < sched->n_brokers; i++)
-		if (sched->brokers[i]->id != id && can_answer(sched->brokers[i]))
-			return true;
-	return false;
-}
-
 void first_lose_controller(struct schedule *sched, bool was_connected, mono_ms now)
 {
 	const struct source_check *source = &sched->source;
@@ -64,7 +56,7 @@ void first_lose_controller(struct schedule *sched, bool was_connected, mono_ms n
 
 	if (!source->judges || sched->kraft.is_on || schedule_is_first_over(sched))
 		return;
-	if (may_have_moved && has_other_broker(sched, sched->controller))
+	if (may_have_moved && target_has_other(sched, sched->controller))
 		repeat_in_first_round(sched->metadata);
 }
 

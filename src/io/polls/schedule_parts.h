@@ -181,6 +181,7 @@ void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms 
 
 /* schedule_target.c */
 struct polled_broker *target_find(const struct schedule *sched, int32_t id);
+bool target_has_other(const struct schedule *sched, int32_t id); /* a broker that can answer */
 struct polled_broker *target_best(const struct schedule *sched, mono_ms now);
 /* The broker is the controller, and gets the next Metadata unless it fails. */
 bool target_is_trusted_controller(const struct schedule *sched, const struct polled_broker *br);

@@ -156,15 +156,6 @@ void peers_update(struct schedule *sched)
 	note_confirmed(sched, &tally);
 }
 
-/* Only a former controller has refused the probe. */
-static bool has_unprobed_successor(const struct schedule *sched)
-{
-	const struct slot *probe = &sched->cluster[POLL_REASSIGNING];
-
-	return probe->n_not_controller > 0 && sched->controller != BROKER_NONE &&
-		sched->controller != probe->not_controller;
-}
-
 struct confirmation schedule_confirmation(struct schedule *sched)
 {
 	const struct source_check *source = &sched->source;
@@ -179,7 +170,7 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 
 	note_confirmed(sched, &tally);
 	return (struct confirmation){ .is_required = true,
-		.is_source_changing = source_has_next(sched) || has_unprobed_successor(sched),
+		.is_source_changing = source_has_next(sched),
 		.is_contradicted = tally.n_worse > 0 && tally.n_worse == tally.n_answers,
 		.as_of = source->confirmed,
 		.controller = tally.controller,

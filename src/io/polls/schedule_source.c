@@ -108,18 +108,24 @@ static bool switch_if_outvoted(
 	return false;
 }
 
-/* A broker that has reported higher epochs than `view`, or BROKER_NONE. */
+/* A broker that has reported higher epochs than `view`, or BROKER_NONE. Prefers one that answers.
+ */
 static int32_t find_newer(const struct schedule *sched, const struct cache_view *view)
 {
-	if (view_is_newer(&sched->source.view, view))
-		return sched->source.id;
+	const struct source_check *source = &sched->source;
+	bool is_source_newer = view_is_newer(&source->view, view);
+
+	if (is_source_newer && can_answer(target_find(sched, source->id)))
+		return source->id;
 	for (size_t i = 0; i < sched->n_brokers; i++) {
 		const struct polled_broker *br = sched->brokers[i];
+		bool agrees = br->view.digest == source->view.digest && !br->outvoted.ms;
+		bool is_current = br->differs_since.ms || agrees;
 
-		if (br->differs_since.ms && can_answer(br) && view_is_newer(&br->view, view))
+		if (is_current && can_answer(br) && view_is_newer(&br->view, view))
 			return br->id;
 	}
-	return BROKER_NONE;
+	return is_source_newer ? source->id : BROKER_NONE;
 }
 
 /* A view of another broker than the source, which the epochs don't call older. */
@@ -144,10 +150,16 @@ static bool seems_older(
 
 	if (view->controller == source->former_controller && has_controller)
 		return true;
-	bool has_lost = br->differs_since.ms && source->asked.ms > br->differs_since.ms &&
+	bool has_differed = br->differs_since.ms && view->digest == br->view.digest &&
 		mono_since(br->compared, source->since) >= CACHE_SPREAD_MS;
 
-	return has_lost && view->digest == br->view.digest;
+	if (!has_differed)
+		return false;
+	if (source->asked.ms > br->differs_since.ms) /* the source has repeated its answer since */
+		return true;
+	/* No vote can decide, so the model keeps the source's answer for a while. */
+	return !target_has_other(sched, br->id) &&
+		mono_since(sched->metadata->timer.sent, source->asked) < LONG_CACHE_LAG_MS;
 }
 
 /* True: the answer mustn't be used, and another one follows. */
@@ -168,10 +180,11 @@ static bool replace_answer(
 			br->outvoted = now;
 		return true;
 	}
-	/* Without the last source, a second answer counts: a recreated topic also lowers the
-	 * epochs. */
-	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id));
 	int32_t newer = find_newer(sched, &view);
+	/* A recreated topic also lowers the epochs, so without the source a second answer counts.
+	 */
+	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id)) &&
+		(newer == id || !can_answer(target_find(sched, newer)));
 
 	/* Rule S6. */
 	if (is_last_resort || newer == BROKER_NONE)

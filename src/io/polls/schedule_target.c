@@ -11,6 +11,14 @@ struct polled_broker *target_find(const struct schedule *sched, int32_t id)
 	return NULL;
 }
 
+bool target_has_other(const struct schedule *sched, int32_t id)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (sched->brokers[i]->id != id && can_answer(sched->brokers[i]))
+			return true;
+	return false;
+}
+
 static bool goes_to_any(const struct schedule *sched, const struct slot *slot)
 {
 	return slot->type->read.target == READ_TO_ANY || is_forwarded(sched, slot);

@@ -409,6 +409,13 @@ static struct cause_text no_controller(
 			problems_hung_controller_advice(wr->view->world->problems, wr->cl, wr->ar);
 		return text;
 	}
+	if (cluster_doubts_silent_controller(wr->cl)) {
+		text.subject = "The last known controller";
+		text.state = "doesn't answer";
+		text.detail = arena_printf(wr->ar,
+			"No second broker confirms that broker %d is still the controller.",
+			wr->cl->controller.broker);
+	}
 	if (quorum->n_voters > 0)
 		text.step = arena_printf(wr->ar, "Start or repair the controllers: %s.",
 			quorum_needs_text(quorum, VOTERS_NAMED, wr->ar));

@@ -68,6 +68,17 @@ STATE_TEST(hides_moves, state->has_move && (state->controller_loads || state->un
 STATE_TEST(never, false)
 /* clang-format on */
 
+/* A broker that is the controller, or has been, doesn't answer. */
+static bool has_silent_controller(
+	const struct history *history, const struct true_state *state, int unused)
+{
+	for (const struct true_state *earlier = history->cluster.states; earlier <= state;
+		earlier++)
+		if (state->silent & bit(earlier->controller))
+			return !history->cluster.is_kraft;
+	return false;
+}
+
 /* ---- invented faults ---- */
 
 #define BROKER "[Bb]roker (\\d+) (?:\\(\\S+\\) )?"
@@ -89,6 +100,7 @@ static const struct claim {
 	  "starting)|"
 	  "controllers don't answer",
 		.cause = lacks_controller },
+	{ "last known controller doesn't answer", .cause = has_silent_controller },
 	{ "UNHEALTHY", .cause = is_troubled },
 	{ "lacks (?:a|the|this) listener|runs, but lacks|stuck leader election|log dirs? offline|"
 	  "Controller \\d+ is down|has elected no leader|AT RISK",

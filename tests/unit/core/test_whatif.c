@@ -569,6 +569,69 @@ static void a_crash_after_the_reading_proves_no_lost_controller(void **unused)
 	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
 }
 
+static void fail_probe(int32_t broker)
+{
+	struct event *failure = event_of_broker(
+		EV_REASSIGNING, broker, "no answer", (mono_ms){ fx->at }, fixture_now(fx));
+
+	failure->doubt = DOUBT_CONTROLLER;
+	model_apply(fx->md, failure);
+}
+
+static void a_failed_probe_of_a_former_controller_proves_nothing(void **unused)
+{
+	alone("2.8", IN_SYNC);
+	fail_probe(3);
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_OLD_CACHE);
+	fail_probe(4);
+	confirm((struct confirmation){ .controller = 2, .controller_as_of.ms = fx->at });
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_OLD_CACHE);
+	confirm((struct confirmation){ .controller = 4, .controller_as_of.ms = fx->at });
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
+}
+
+static void one_cache_alone_only_shows_that_its_controller_is_silent(void **unused)
+{
+	struct link_info link = { .state = LINK_FAILED, .error = "closed" };
+
+	alone("2.8", IN_SYNC);
+	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+	fx->at += 1000;
+	fixture_said(fx, "lives 1 2 3 4\n" IN_SYNC "\nmetadata 1 all controller=4");
+	confirm((struct confirmation){ .controller = BROKER_NONE });
+	assert_true(cluster_awaits_controller(question.cl));
+	assert_string_equal(
+		cluster_stale_reason(question.cl), "the last known controller doesn't answer");
+	confirm((struct confirmation){ .controller = 4, .controller_as_of.ms = fx->at });
+	assert_string_equal(cluster_stale_reason(question.cl), "no working controller");
+}
+
+#define AFTER_STOP "lives 2 3 4\nsays a 0 id=1 epoch=6 leader=2 replicas=1,2,3 isr=2,3\n"
+#define BEFORE_STOP "lives 1 2 3 4\nsays a 0 id=1 epoch=5 leader=1 replicas=1,2,3 isr=1,2,3\n"
+
+static void an_older_cache_brings_no_broker_back_for_a_minute(void **unused)
+{
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx, AFTER_STOP "metadata 4 all controller=4");
+	fixture_said(fx, BEFORE_STOP "metadata 3 all controller=4");
+	assert_int_equal(cluster_brokers_up(question.cl), 3);
+	fx->at += 61000;
+	fixture_said(fx, BEFORE_STOP "metadata 3 all controller=4");
+	assert_int_equal(cluster_brokers_up(question.cl), 4);
+}
+
+static void a_cache_with_one_lower_and_one_higher_epoch_shows_its_fault(void **unused)
+{
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx,
+		BEFORE_STOP "says b 0 id=2 epoch=9 leader=2 replicas=2 isr=2\n"
+			    "metadata 4 all controller=4");
+	fixture_said(fx,
+		AFTER_STOP "says b 0 id=2 epoch=8 leader=2 replicas=2 isr=2\n"
+			   "metadata 3 all controller=4");
+	assert_int_equal(cluster_brokers_up(question.cl), 3);
+}
+
 static void new_brokers_with_old_leaders_prove_nothing(void **unused)
 {
 	alone("2.8", IN_SYNC);
@@ -595,6 +658,10 @@ UNIT_MAIN()
 		TEST(a_migration_to_kraft_ends_the_wait_for_a_confirmation),
 		TEST(a_source_that_is_being_replaced_proves_no_lost_controller),
 		TEST(a_crash_after_the_reading_proves_no_lost_controller),
+		TEST(a_failed_probe_of_a_former_controller_proves_nothing),
+		TEST(one_cache_alone_only_shows_that_its_controller_is_silent),
+		TEST(an_older_cache_brings_no_broker_back_for_a_minute),
+		TEST(a_cache_with_one_lower_and_one_higher_epoch_shows_its_fault),
 		TEST(new_brokers_with_old_leaders_prove_nothing),
 		TEST(one_of_three_replicas_can_stop_and_two_never),
 		TEST(a_replica_that_is_out_of_sync_is_worth_waiting_for),
