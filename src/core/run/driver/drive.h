@@ -277,6 +277,7 @@ struct driver {
 	mono_ms burst_used_at;     /* by the previous process or run */
 	mono_ms paid_at;           /* of the budgets */
 	mono_ms started_at, arrived_at; /* of the last partition */
+	mono_ms sent_at;                /* of the last request */
 	mono_ms sizes_from;    /* the run waits for reports of log dirs from this time on */
 	mono_ms settings_from; /* the same for the brokers' settings */
 	const struct run_part *unmarked[UNMARKED_MAX];

@@ -451,6 +451,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	measure_add_copies(dr);
 	needs_hasten_sizes(dr);
 	if (cm) {
+		dr->sent_at = dr->now;
 		dr->run->sent_at = dr->wall;
 		if (request_is_forwarded(dr, cm))
 			dr->run->unanswered_at = dr->wall;

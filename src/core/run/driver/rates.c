@@ -110,6 +110,11 @@ static const struct run_part *known_part(const struct driver *dr, const char *to
 	return part;
 }
 
+static bool is_added(const struct partition *pt, int32_t id)
+{
+	return pt && ids_has(partition_adding(pt), pt->n_adding, id);
+}
+
 /* Whether the copy is another tool's, and running or about to start. Unknown if a run of this
  * folder has another plan for the partition, also a finished one. The entry may then be left
  * over, and in doubt the run restores the rate. */
@@ -121,8 +126,7 @@ static enum know foreign_copy(
 
 	if (!pt)
 		return KNOW_ABSENT;
-	bool is_pending = ids_has(partition_adding(pt), pt->n_adding, id) ||
-		!ids_has(pt->ids, pt->n_replicas, id);
+	bool is_pending = is_added(pt, id) || !ids_has(pt->ids, pt->n_replicas, id);
 
 	if (!is_pending || (part && part_adds(part, id)))
 		return KNOW_ABSENT;
@@ -130,7 +134,7 @@ static enum know foreign_copy(
 }
 
 /* A tool that lists single new replicas also sets the rate. A rate for "*" is meant to stay. */
-static enum know has_foreign_copy(const struct driver *dr, int32_t id)
+static enum know has_foreign_copy(const struct driver *dr, int32_t id, bool must_have_begun)
 {
 	enum know serves = unlisted_moves(dr->cl, id) > 0 ? KNOW_UNKNOWN : KNOW_ABSENT;
 
@@ -143,6 +147,9 @@ static enum know has_foreign_copy(const struct driver *dr, int32_t id)
 			serves = KNOW_UNKNOWN;
 		for (size_t i = 0; i < list.n && serves != KNOW_PRESENT; i++) {
 			if (list.v[i].broker != id)
+				continue;
+			if (must_have_begun &&
+				!is_added(topic_partition_find(tp, list.v[i].partition), id))
 				continue;
 			enum know copy = foreign_copy(dr, tp, list.v[i].partition, id);
 
@@ -161,6 +168,9 @@ static enum know has_foreign_dir_move(const struct driver *dr, const struct brok
 	/* A move that kafops saw before an outage may have ended, and its rate with it. */
 	bool is_old = br->disks_asked.ms < dr->cl->doubt_ended_at.ms;
 
+	/* Or it was the move of a run that has ended since. */
+	if (dr->fa->n_others == 0)
+		is_old |= br->disks_asked.ms < dr->others_seen_at.ms;
 	for (size_t i = 0; i < br->disks->n_replicas; i++) {
 		const struct disk_replica *log = &br->disks->replicas[i];
 
@@ -174,7 +184,7 @@ static enum know serves_foreign_move(const struct driver *dr, const struct rate_
 {
 	if (rv->setting == THROTTLE_DIR_RATE)
 		return has_foreign_dir_move(dr, rv->br);
-	return has_foreign_copy(dr, rv->id);
+	return has_foreign_copy(dr, rv->id, false);
 }
 
 /* The rate of another folder's run that this run has replaced, or 0. */
@@ -196,8 +206,7 @@ static bool receives_foreign_copy(const struct driver *dr, int32_t id)
 			i++) {
 			const struct partition *pt = &tp->parts[i];
 
-			if (ids_has(partition_adding(pt), pt->n_adding, id) &&
-				foreign_copy(dr, tp, pt->id, id) != KNOW_ABSENT)
+			if (is_added(pt, id) && foreign_copy(dr, tp, pt->id, id) != KNOW_ABSENT)
 				return true;
 		}
 	}
@@ -218,7 +227,8 @@ static void confirm_borrowed(struct driver *dr, struct run_rate *rate, const str
 {
 	if (!rv->memo->may_be_borrowed)
 		return;
-	if (rv->setting == THROTTLE_FOLLOWER_RATE && !receives_foreign_copy(dr, rv->id))
+	if (rv->setting == THROTTLE_FOLLOWER_RATE &&
+		has_foreign_copy(dr, rv->id, true) != KNOW_PRESENT)
 		return;
 	rv->memo->may_be_borrowed = false;
 	rate->is_borrowed = true;

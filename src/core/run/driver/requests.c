@@ -157,7 +157,10 @@ void requests_follow_queue(struct driver *dr)
 			"waits.");
 	if (!dr->unanswered_at.ms)
 		return;
-	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms) {
+	/* A poll that has waited in the queue may have overtaken a late request. */
+	dur_ms margin = dr->cl->reassigning.round_trip > LAG_MS ? SETTLE_MS : 0;
+
+	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms + margin) {
 		dr->unanswered_at.ms = 0;
 		dr->flushed_at = dr->now;
 	} else if (dr->n_tasks > 0 && !behaviour_of(dr->cl)->forwards_changes &&

@@ -52,6 +52,8 @@ bool setting_is_awaited(
 	if (memo->attempt.is_in_doubt && br && br->up &&
 		br->settings_fact.seen.ms <= memo->answered_at.ms &&
 		!str_same(present, memo->after)) {
+		if (dr->settings_from.ms <= memo->answered_at.ms)
+			dr->settings_from = dr->now;
 		if (cluster_broker_is_silent(dr->cl, br))
 			drive_block(dr,
 				drive_text(dr,
@@ -74,6 +76,10 @@ bool setting_is_awaited(
 bool setting_stays_clean(
 	const struct driver *dr, struct setting_memo *memo, bool is_clean, mono_ms as_of)
 {
+	/* Late facts can show another tool's change, which the run's last write has replaced. */
+	if (memo->is_accepted && memo->is_unseen &&
+		!is_past_at(as_of, memo->answered_at, SETTLE_MS))
+		is_clean = false;
 	if (!is_clean)
 		memo->clean_since.ms = 0;
 	else if (!memo->clean_since.ms)
@@ -93,6 +99,13 @@ void setting_sent(struct driver *dr, const struct command_item *it)
 
 	memo->n_repeats = is_repeated ? memo->n_repeats + 1 : 0;
 	memo->is_awaited = attempt_record(dr, &memo->attempt, it);
+	/* The facts have been awaited since the request, and a lost rate must not stay too high. */
+	if (memo->attempt.is_in_doubt) {
+		mono_ms settled =
+			mono_latest((mono_ms){ dr->sent_at.ms + SETTLE_MS }, dr->forwarded_until);
+
+		memo->attempt.not_before = mono_latest(settled, (mono_ms){ dr->now.ms + LAG_MS });
+	}
 	memo->is_accepted = it->state == ITEM_DONE;
 	memo->is_unseen |= memo->is_awaited;
 	memo->answered_at = dr->now;
