@@ -2,6 +2,7 @@
 /* kafops safe-to-stop: one item per effect of stopping some nodes, and the verdict. */
 #include "app/exit.h"
 #include "base/err.h"
+#include "base/hash.h"
 #include "base/utf8.h"
 #include "batch/job.h"
 #include "batch/wait.h"
@@ -200,9 +201,16 @@ static bool rechecks_unlisted(const struct batch_job *job)
 }
 
 /* Changes when a topic is created or deleted, and when a move starts or ends. */
-static uint64_t topic_state(const struct cluster *cl)
+static uint64_t topic_state(const struct batch_job *job)
 {
-	return controller_progress(cl) + unlisted_total(cl) + topic_count(&cl->totals, PT_MOVING);
+	const struct cluster *cl = job->cl;
+	const struct broker *br = cluster_broker_find(cl, job->stop->wi.doubt.node);
+	uint64_t state = controller_progress(cl) + topic_count(&cl->totals, PT_MOVING);
+
+	for (size_t i = 0; br && br->disks && i < br->disks->n_names; i++)
+		if (topic_is_unlisted(cl, br->disks->names[i]))
+			state = hash_text(state, br->disks->names[i]);
+	return state;
 }
 
 /* The contradiction counts when it has lasted through a recheck, and nothing has changed. */
@@ -214,7 +222,7 @@ static bool may_recheck(const struct batch_job *job)
 		return true;
 	if (stop->n_rechecks == MOST_RECHECKS || rechecks_unlisted(job))
 		return false;
-	return topic_state(job->cl) != stop->rechecked_state;
+	return topic_state(job) != stop->rechecked_state;
 }
 
 static void ask_again(struct batch_job *job)
@@ -228,7 +236,7 @@ static void ask_again(struct batch_job *job)
 	/* Rule V9. */
 	if ((stop->wi.doubt.kind == STOP_UNLISTED || misses_topic(job)) && may_recheck(job)) {
 		stop->recheck_at.ms = job->mono.ms + CACHE_LAG_MS;
-		stop->rechecked_state = topic_state(job->cl);
+		stop->rechecked_state = topic_state(job);
 		stop->n_rechecks++;
 	}
 	mono_ms recheck = awaits_caches(job) ? (mono_ms){ 0 } : stop->recheck_at;
