@@ -101,7 +101,7 @@ static bool run_seeds(int n, int first, bool is_traced)
 	static const int old_bugs[] = { 301, 1767, 2123, 2387, 2986, 5303, 12611, 16876, 3599, 6919,
 		13987, 4218, 5333, 9584, 13877, 13861, 16652, 5370, 703976, 701716, 1701028,
 		2716652, 6004278, 6004876, 6005510, 6015709, 6108210, 6204340, 6227245, 6230835,
-		6216120 };
+		6306523, 6216120 };
 	int n_old = is_traced ? 0 : (int)COUNT(old_bugs);
 	size_t n_requests = 0;
 	int n_failed = 0, n_early = 0;

@@ -265,6 +265,22 @@ static bool may_begin_late(const struct driver *dr, const struct dir_replica *re
 		!is_reported_after(re, dr->forwarded_until);
 }
 
+/* NULL: the cancel can be sent. */
+static const char *why_not_cancelled(
+	struct driver *dr, const struct dir_replica *re, bool is_offline)
+{
+	const char *error = re->dt->attempt.error;
+
+	if (!is_up(re))
+		return "The broker is down." RESUMES " Cancel it then.";
+	if (is_offline)
+		return "A log dir is offline." RESUMES " Cancel it then.";
+	if (!error || str_ends(error, RESUMES))
+		return error;
+	return drive_text(dr, "%s%s Kafka may continue the move without a throttle.", error,
+		str_ends(error, ".") ? "" : ".");
+}
+
 bool dirs_cancel(struct driver *dr, struct task *task)
 {
 	const char *error = NULL;
@@ -278,10 +294,8 @@ bool dirs_cancel(struct driver *dr, struct task *task)
 		const struct disk_dir *to =
 			is_fresh ? disks_dir(re.logs.br->disks, re.wanted) : NULL;
 		bool is_hidden = to && disk_dir_is_offline(to);
-		const char *why = !is_up(&re) ? "The broker is down." RESUMES " Cancel it then."
-			: is_fresh && (!re.logs.current || is_hidden)
-			? "A log dir is offline." RESUMES " Cancel it then."
-			: re.dt->attempt.error;
+		const char *why =
+			why_not_cancelled(dr, &re, is_fresh && (!re.logs.current || is_hidden));
 		/* A request without an answer may still start the move. The cancel queues behind
 		 * it. */
 		bool is_over = is_fresh && !re.logs.future && !is_hidden &&
