@@ -9,7 +9,7 @@
  */
 #include "barrier.h"
 
-enum { ROUNDS = 2, REPEATS_MAX = 4, SLOW_MS = 1000 };
+enum { ROUNDS = 2, REPEATS_MAX = 4, ROUND_MS = 1000 };
 enum { USUAL_LAG_MS = 500 }; /* a broker without a backlog has applied a write by then */
 
 static bool is_hidden(const struct rate_view *rv)
@@ -134,7 +134,7 @@ static void end_round(struct driver *dr, const struct rate_view *rv)
 	struct barrier *ba = &rv->memo->barrier;
 	mono_ms slow_at = drive_broker(dr, rv->id)->slow_at;
 	bool repeats = ba->n_rounds == 1 && ba->n_repeats < REPEATS_MAX &&
-		(ba->n_repeats > 0 ? drive_is_past(dr, ba->repeated_at, (dur_ms)ROUNDS * SLOW_MS)
+		(ba->n_repeats > 0 ? drive_is_past(dr, ba->repeated_at, (dur_ms)ROUNDS * ROUND_MS)
 				   : !drive_is_past(dr, slow_at, PATIENCE_MS));
 
 	if (repeats) {

@@ -134,7 +134,7 @@ static enum know foreign_copy(
 }
 
 /* A tool that lists single new replicas also sets the rate. A rate for "*" is meant to stay. */
-static enum know has_foreign_copy(const struct driver *dr, int32_t id, bool must_have_begun)
+static enum know has_foreign_copy(const struct driver *dr, int32_t id)
 {
 	enum know serves = unlisted_moves(dr->cl, id) > 0 ? KNOW_UNKNOWN : KNOW_ABSENT;
 
@@ -147,9 +147,6 @@ static enum know has_foreign_copy(const struct driver *dr, int32_t id, bool must
 			serves = KNOW_UNKNOWN;
 		for (size_t i = 0; i < list.n && serves != KNOW_PRESENT; i++) {
 			if (list.v[i].broker != id)
-				continue;
-			if (must_have_begun &&
-				!is_added(topic_partition_find(tp, list.v[i].partition), id))
 				continue;
 			enum know copy = foreign_copy(dr, tp, list.v[i].partition, id);
 
@@ -184,7 +181,7 @@ static enum know serves_foreign_move(const struct driver *dr, const struct rate_
 {
 	if (rv->setting == THROTTLE_DIR_RATE)
 		return has_foreign_dir_move(dr, rv->br);
-	return has_foreign_copy(dr, rv->id, false);
+	return has_foreign_copy(dr, rv->id);
 }
 
 /* The rate of another folder's run that this run has replaced, or 0. */
@@ -222,13 +219,33 @@ static bool is_before_unused(
 	return serves_foreign_move(dr, rv) == KNOW_ABSENT;
 }
 
+static bool has_begun_listed_copy(const struct driver *dr, const struct topic *tp, int32_t id)
+{
+	struct throttle_list list;
+	bool has_begun = false;
+
+	throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &list);
+	for (size_t i = 0; i < list.n; i++) {
+		int32_t partition = list.v[i].partition;
+
+		if (list.v[i].broker == id && is_added(topic_partition_find(tp, partition), id))
+			has_begun |= foreign_copy(dr, tp, partition, id) == KNOW_PRESENT;
+	}
+	throttle_list_fini(&list);
+	return has_begun;
+}
+
 /* An entry in a list may be left over, so only a copy that has begun shows a temporary rate. */
 static void confirm_borrowed(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
+	bool has_begun = rv->setting == THROTTLE_DIR_RATE;
+
 	if (!rv->memo->may_be_borrowed)
 		return;
-	if (rv->setting == THROTTLE_FOLLOWER_RATE &&
-		has_foreign_copy(dr, rv->id, true) != KNOW_PRESENT)
+	for (size_t t = 0; !has_begun && t < dr->cl->n_topics; t++)
+		if (topic_count(&dr->cl->topics[t]->counts, PT_MOVING) > 0)
+			has_begun = has_begun_listed_copy(dr, dr->cl->topics[t], rv->id);
+	if (!has_begun)
 		return;
 	rv->memo->may_be_borrowed = false;
 	rate->is_borrowed = true;
@@ -524,8 +541,8 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 
 	if (rv->setting == THROTTLE_FOLLOWER_RATE)
 		drive_broker(dr, rv->id)->shares_rate = is_of_another_run(dr, rv) ||
-			rv->memo->is_foreign || rv->memo->may_be_borrowed ||
-			(rate->is_borrowed && rate->before);
+			rv->memo->is_foreign ||
+			((rate->is_borrowed || rv->memo->may_be_borrowed) && rate->before);
 	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
 	follow_order(dr, rv, is_written && (!needed || shows_needed_rate(rate, rv, needed)));
 	if (!is_settled && (is_closing || needed))

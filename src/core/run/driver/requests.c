@@ -158,13 +158,16 @@ void requests_follow_queue(struct driver *dr)
 	if (!dr->unanswered_at.ms)
 		return;
 	/* A poll that has waited in the queue may have overtaken a late request. */
-	dur_ms margin = dr->cl->reassigning.round_trip > LAG_MS ? SETTLE_MS : 0;
+	dur_ms round_trip = dr->cl->reassigning.round_trip;
+	dur_ms margin = round_trip > LAG_MS ? SETTLE_MS : 0;
+	mono_ms heard = mono_latest(
+		dr->unanswered_at, (mono_ms){ dr->cl->reassigning_asked.ms + round_trip });
 
 	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms + margin) {
 		dr->unanswered_at.ms = 0;
 		dr->flushed_at = dr->now;
 	} else if (dr->n_tasks > 0 && !behaviour_of(dr->cl)->forwards_changes &&
-		drive_is_past(dr, dr->unanswered_at, 2 * POLL_MS)) {
+		drive_is_past(dr, heard, 2 * POLL_MS)) {
 		drive_block(dr,
 			drive_text(dr,
 				"The controller (broker %d) doesn't answer. It may still execute "

@@ -76,9 +76,10 @@ bool setting_is_awaited(
 bool setting_stays_clean(
 	const struct driver *dr, struct setting_memo *memo, bool is_clean, mono_ms as_of)
 {
-	/* Late facts can show another tool's change, which the run's last write has replaced. */
-	if (memo->is_accepted && memo->is_unseen &&
-		!is_past_at(as_of, memo->answered_at, SETTLE_MS))
+	bool may_take_effect = memo->is_accepted || memo->attempt.is_in_doubt;
+
+	/* The last write may still arrive, or late facts show what it has replaced. */
+	if (may_take_effect && memo->is_unseen && !is_past_at(as_of, memo->answered_at, SETTLE_MS))
 		is_clean = false;
 	if (!is_clean)
 		memo->clean_since.ms = 0;
@@ -99,7 +100,7 @@ void setting_sent(struct driver *dr, const struct command_item *it)
 
 	memo->n_repeats = is_repeated ? memo->n_repeats + 1 : 0;
 	memo->is_awaited = attempt_record(dr, &memo->attempt, it);
-	/* The facts have been awaited since the request, and a lost rate must not stay too high. */
+	/* The wait counts from the request, so that a lost write is repeated soon. */
 	if (memo->attempt.is_in_doubt) {
 		mono_ms settled =
 			mono_latest((mono_ms){ dr->sent_at.ms + SETTLE_MS }, dr->forwarded_until);
