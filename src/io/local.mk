@@ -73,8 +73,8 @@ libio_a_SOURCES = \
 	src/io/kafka/kclient_asks.c \
 	src/io/kafka/kclient_links.c \
 	src/io/kafka/kclient_login.c \
-	src/io/kafka/kclient_silence.c \
 	src/io/kafka/kclient_parts.h \
+	src/io/kafka/kclient_silence.c \
 	src/io/kafka/kconn.c \
 	src/io/kafka/kconn.h \
 	src/io/kafka/kconn_check.c \
@@ -129,8 +129,8 @@ libio_a_SOURCES = \
 	src/io/polls/schedule_due.c \
 	src/io/polls/schedule_first.c \
 	src/io/polls/schedule_kraft.c \
-	src/io/polls/schedule_peers.c \
 	src/io/polls/schedule_parts.h \
+	src/io/polls/schedule_peers.c \
 	src/io/polls/schedule_sample.c \
 	src/io/polls/schedule_source.c \
 	src/io/polls/schedule_target.c \

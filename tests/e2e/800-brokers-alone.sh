@@ -123,7 +123,7 @@ compare 'a dead broker'
 
 diag "no controller, no broker (at $SECONDS s)"
 must sandbox kill-broker "$controller"
-ok 'without a working controller, the console is stale' wait_text 'STALE: no working controller'
+ok 'without a working controller, the console is stale' wait_text "STALE: the last known controller doesn't answer"
 ok '... and a batch answer is incomplete' stale_exits topics
 must sandbox kill-broker "$other"
 ok 'without a broker, line 1 has the age of the data' wait_text -E '^ [A-Z]+ .* STALE [0-9]+ s '

@@ -32,5 +32,7 @@ for seed in 10698 12489 22211 22798 25293 25855 27649 28516 33458 36074 38401 50
 done
 # Moves onto a dead broker end between Metadata and their list, and have no partition to compare with.
 ok 'history 5006739 still counts too many partitions' grep -q '25 under-replicated' <(failures 1 5006739)
+# The console's own polls fill a narrow link.
+ok 'history 7536845 still gets its answer late' grep -q 'no answer when healthy' <(failures 1 7536845)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

@@ -318,7 +318,7 @@ struct cluster {
 	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */
 	uint64_t n_config_answers;
 	bool lacks_controller;       /* the last request for the moves has reached no controller that works */
-	int32_t probed;              /* the broker that got that request; BROKER_NONE: unknown */
+	int32_t probed_broker;       /* that got that request; BROKER_NONE: unknown */
 	bool has_stuck_list;         /* the last request for the moves has stayed in this controller's queue */
 	mono_ms controller_wrote;    /* a znode has shown the controller's work; {0}: none has since the first reading */
 	bool is_overdue;             /* DOUBT_ZOOKEEPER, until that poll gets an answer */

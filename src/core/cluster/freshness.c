@@ -67,18 +67,21 @@ static bool has_lost_brokers(const struct cluster *cl)
 }
 
 /* The probe has failed at a broker that the source, or all peers, no longer name. */
-static bool has_probed_former_controller(const struct cluster *cl)
+static bool has_probed_former_controller(const struct cluster *cl, const struct broker *controller)
 {
 	const struct confirmation *confirmation = &cl->confirmation;
 
-	if (!cl->lacks_controller || cl->probed < 0 || cl->controller.broker < 0)
+	if (!cl->lacks_controller || cl->probed_broker < 0)
 		return false;
-	if (cl->probed != cl->controller.broker)
+	/* Such a broker gets no probe, so the wait would have no end. */
+	if (!controller || !controller->up || cluster_broker_is_silent(cl, controller))
+		return false;
+	if (cl->probed_broker != cl->controller.broker)
 		return true;
 	/* A new controller that hangs hasn't informed the other brokers yet. */
 	if (!confirmation->controller_as_of.ms || cluster_controller_hangs(cl))
 		return false;
-	return confirmation->controller >= 0 && confirmation->controller != cl->probed;
+	return confirmation->controller >= 0 && confirmation->controller != cl->probed_broker;
 }
 
 /* Rule V14. An old cache can name a broker that had handed over before it failed. */
@@ -106,7 +109,7 @@ static bool awaits_other_source(
 
 	if (is_changing && (lacks_controller || is_first_reading))
 		return true;
-	if (must_agree && has_probed_former_controller(cl))
+	if (must_agree && has_probed_former_controller(cl, controller))
 		return true;
 	if (!controller || !cluster_broker_is_silent(cl, controller))
 		return false;

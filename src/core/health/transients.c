@@ -77,17 +77,14 @@ static size_t count_unlisted_moves(const struct cluster *cl)
  * Rule G5. Until the caches have had time to follow the first list of moves, Metadata can show a
  * move that this list lacks. A command ends before that, however often it reads.
  */
-static bool may_show_ended_moves(const struct cluster *cl, bool has_lagging_follower)
+static bool may_show_ended_moves(const struct cluster *cl)
 {
 	dur_ms age = mono_since(cl->metadata_fact.seen, cl->asked_fact.seen);
-	dur_ms apart =
-		mono_since(cl->reassigning_asked, fact_as_of(cl, &cl->metadata_fact, cl->now));
-	/* With such a follower, rule S14 would have read Metadata again, if a broker had answered.
-	 */
-	dur_ms most_apart = has_lagging_follower ? SLOW_ANSWER_MS : FAR_APART_MS;
+	bool is_far_apart =
+		mono_since(cl->reassigning_asked, cl->metadata_fact.seen) > FAR_APART_MS;
 
 	/* Rule G1 repeats no reading with a failed broker. */
-	if (age <= 0 && apart > most_apart && cluster_has_failed_broker(cl))
+	if (age <= 0 && is_far_apart && cluster_has_failed_broker(cl))
 		return true;
 	return age <= cluster_cache_delay(cl) && count_unlisted_moves(cl) > 0;
 }
@@ -109,7 +106,7 @@ bool moves_may_count_as_under(const struct cluster *cl)
 	if (has_lagging_follower && cl->metadata_fact.seen.ms == cl->moves_doubted_at.ms)
 		return true;
 	if (cluster_shows_moves(cl))
-		return may_show_ended_moves(cl, has_lagging_follower);
+		return may_show_ended_moves(cl);
 	if (cl->reassigning_asked.ms) /* the model holds new replicas back */
 		return false;
 	bool lacks_list = cl->reassigning_fact.know == KNOW_UNKNOWN || cl->lacks_controller;

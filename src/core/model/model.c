@@ -413,7 +413,7 @@ static void take_doubt(struct model *md, const struct event *ev)
 
 	if (ev->kind == EV_REASSIGNING) {
 		cl->lacks_controller = ev->doubt != DOUBT_NONE;
-		cl->probed = ev->id;
+		cl->probed_broker = ev->id;
 	}
 	if (ev->doubt == DOUBT_ZOOKEEPER) {
 		cl->is_overdue = true;

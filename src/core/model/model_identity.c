@@ -28,18 +28,11 @@ bool model_is_behind(const struct partition *pt, const struct md_partition *mp)
 	return pt && mp->leader_epoch >= 0 && mp->leader_epoch < pt->leader_epoch;
 }
 
-/* Rule V13. Only the id shows that a topic with lower epochs isn't a new one. */
-bool model_has_higher_epochs(const struct model *md, const struct event *ev)
+/* Only the id shows that a topic with lower epochs isn't a new one. */
+static bool has_only_lower_epochs(const struct cluster *cl, const struct metadata *answer)
 {
-	const struct metadata *answer = &ev->u.metadata->md;
-	const struct cluster *cl = &md->cl;
 	bool is_behind = false;
 
-	if (cl->mode == MODE_ZOOKEEPER || ev->id == cl->metadata_from)
-		return false;
-	/* A cluster that was restored from a backup keeps its lower epochs. */
-	if (mono_since(ev->seen, cl->metadata_fact.seen) > LONG_CACHE_LAG_MS)
-		return false;
 	for (uint32_t t = 0; t < answer->n_topics; t++) {
 		const struct md_topic *mt = &answer->topics[t];
 		const struct topic *tp = cluster_topic_find(cl, mt->name);
@@ -57,6 +50,25 @@ bool model_has_higher_epochs(const struct model *md, const struct event *ev)
 		}
 	}
 	return is_behind;
+}
+
+/* Rule V13. */
+bool model_drops_older_cache(struct model *md, const struct event *ev)
+{
+	const struct metadata_answer *answer = ev->u.metadata;
+	const struct cluster *cl = &md->cl;
+
+	if (cl->mode == MODE_ZOOKEEPER || ev->id == cl->metadata_from)
+		return false;
+	/* A cluster that was restored from a backup keeps its lower epochs. */
+	if (mono_since(ev->seen, cl->topics_fact.seen) > LONG_CACHE_LAG_MS)
+		return false;
+	/* A part of Metadata may have no epoch to compare. */
+	if (!answer->is_all && md->has_older_cache && ev->id == md->older_cache)
+		return true;
+	md->has_older_cache = has_only_lower_epochs(cl, &answer->md);
+	md->older_cache = ev->id;
+	return md->has_older_cache;
 }
 
 bool model_is_recreated(const struct model *md, const struct topic *tp, const struct md_topic *mt,

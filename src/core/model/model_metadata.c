@@ -643,7 +643,7 @@ static bool take_head(const struct telling *te)
 	te->md->cl.brokers_seen = te->ev->seen;
 	if (model_is_older_view(te->md, te->ev) || !take_cluster_id(te))
 		return false;
-	if (model_has_higher_epochs(te->md, te->ev))
+	if (model_drops_older_cache(te->md, te->ev))
 		return false;
 	bool fits = te->ev->u.metadata->is_all || !changes_brokers(te);
 

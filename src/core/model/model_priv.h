@@ -39,6 +39,8 @@ struct model {
 	uint32_t serial;         /* of the newest identity */
 	uint8_t overdue_kind;    /* of the event that set cl.is_overdue */
 	bool may_be_starting;    /* all brokers may have restarted, and no answer has shown a filled cache since */
+	bool has_older_cache; /* rule V13 has dropped the last answer of the broker `older_cache` */
+	int32_t older_cache;
 	mono_ms controlled_since; /* the first answer with a working controller after that; {0}: none */
 	uint32_t bits;            /* CHG_* */
 	struct topic **changed;   /* topics with `dirty` */
@@ -120,7 +122,7 @@ void model_identify(struct model *md, struct topic *tp, const struct md_topic *m
 /* The answer is older than what the model has. */
 bool model_is_behind(const struct partition *pt, const struct md_partition *mp);
 /* The Metadata of `ev` is from another broker, whose cache is older than the model. */
-bool model_has_higher_epochs(const struct model *md, const struct event *ev);
+bool model_drops_older_cache(struct model *md, const struct event *ev);
 
 /* model_kraft.c */
 void model_applied(struct model *md, struct event *ev);

@@ -19,7 +19,7 @@ enum guarded_step {
 	GUARDED_CLAIMING, /* connecting, or waiting for the request of another process */
 	GUARDED_SENT,
 	GUARDED_OVERDUE,
-	GUARDED_STUCK /* it is overdue, although ZooKeeper works */
+	GUARDED_LAST_WAIT /* it is overdue, although ZooKeeper works */
 };
 
 struct guarded {
@@ -332,7 +332,7 @@ static void become_overdue(struct guarded *guard)
 
 static bool is_overdue(const struct guarded *guard)
 {
-	return guard->step == GUARDED_OVERDUE || guard->step == GUARDED_STUCK;
+	return guard->step == GUARDED_OVERDUE || guard->step == GUARDED_LAST_WAIT;
 }
 
 static void check_overdue(struct guarded *guard)
@@ -341,16 +341,14 @@ static void check_overdue(struct guarded *guard)
 	bool is_open = unanswered_is_open(&guard->request);
 	bool is_listed = klink_find(kc, guard->request.broker);
 
-	/* Each other case shows that ZooKeeper works, so only this broker or connection is stuck.
-	 */
+	/* A new controller, a lost broker or a cleared note shows that ZooKeeper works. */
 	if (is_open && is_listed && kc->controller == guard->controller) {
 		enter(guard, GUARDED_OVERDUE, OVERDUE_CHECK_MS);
 		return;
 	}
-	/* After a lost network, the answer follows the new Metadata. Only that answer clears the
-	 * note. */
+	/* After a lost network, the answer that clears the note can follow new Metadata. */
 	if (is_open && is_listed && guard->step == GUARDED_OVERDUE) {
-		enter(guard, GUARDED_STUCK, OVERDUE_CHECK_MS);
+		enter(guard, GUARDED_LAST_WAIT, OVERDUE_CHECK_MS);
 		return;
 	}
 	kconn_free(&guard->conn);

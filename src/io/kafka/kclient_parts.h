@@ -214,7 +214,7 @@ struct kask *kasks_open(struct kask *as);
 /* Of a poll or a ping on the broker's own connection. False: the broker hasn't answered. */
 bool kasks_note_answer(struct kask *as, const struct call_result *result);
 void kasks_send_pings(struct kclient *kc);
-/* When the broker is to be called late or silent, were there nothing to hear until then; {0}: never. */
+/* When the broker becomes late or silent, unless it answers; {0}: never. */
 mono_ms kasks_silent_at(const struct klink *ln);
 /* The answer to a request from `sent` or before has been arriving, and may fill kafops's link. */
 bool kasks_is_behind_answer(const struct kclient *kc, mono_ms sent, mono_ms since);

@@ -53,7 +53,7 @@ static dur_ms silence_limit(const struct klink *ln, const struct kask *as)
 	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST, ln->kc->times.silent);
 }
 
-/* Rule L12. Leaving a broker is harmless, so that can come before the alarm. */
+/* Rule L12. Other brokers take the polls before kafops reports the silence. */
 static dur_ms next_limit(const struct klink *ln, const struct kask *as)
 {
 	dur_ms late = poll_types[as->kind]->late;
@@ -211,7 +211,8 @@ void kasks_end_silence(struct klink *ln)
 {
 	if (ln->answering == ANSWERS_IN_TIME)
 		return;
-	log_put(LOG_INFO, "kclient", "%s: answers again", kconn_name(ln->conn));
+	if (ln->answering == ANSWERS_NOT)
+		log_put(LOG_INFO, "kclient", "%s: answers again", kconn_name(ln->conn));
 	ln->answering = ANSWERS_IN_TIME;
 	ln->listened = ln->kc->now;
 	err_init(&ln->err);

@@ -79,28 +79,36 @@ static uint32_t fewest_replicas(const struct md_topic *mt)
 	return fewest;
 }
 
-/*
- * Such a partition has a live replica out of sync, and usually more replicas than another of its
- * topic. Rule G1 finds the other moves, but not after a broker has failed.
- */
-size_t first_count_moves(const struct schedule *sched, const struct metadata *md)
+/* A moving partition has a live replica out of sync, and usually more replicas than others. */
+struct move_signs first_count_moves(const struct metadata *md)
 {
-	bool has_failure = has_offline_replica(md);
-	size_t n = 0;
+	struct move_signs signs = { .has_offline_replica = has_offline_replica(md) };
 
-	for (size_t i = 0; i < sched->n_brokers; i++)
-		has_failure |= !is_bootstrap(sched->brokers[i]) && !can_answer(sched->brokers[i]);
 	for (uint32_t t = 0; t < md->n_topics; t++) {
 		const struct md_topic *mt = &md->topics[t];
-		uint32_t usual = has_failure ? 0 : fewest_replicas(mt);
+		uint32_t usual = fewest_replicas(mt);
 
 		for (uint32_t i = 0; i < mt->n_partitions; i++) {
 			const struct md_partition *mp = &mt->partitions[i];
 
-			n += mp->n_replicas > usual && mp->n_isr + mp->n_offline < mp->n_replicas;
+			if (mp->n_isr + mp->n_offline >= mp->n_replicas)
+				continue;
+			signs.n_possible++;
+			signs.n_likely += mp->n_replicas > usual;
 		}
 	}
-	return n;
+	return signs;
+}
+
+/* Rule G1 finds the unlikely moves, but not after a broker has failed. */
+static size_t count_expected_moves(const struct schedule *sched)
+{
+	const struct move_signs *signs = &sched->source.moves;
+	bool has_failure = signs->has_offline_replica;
+
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		has_failure |= !is_bootstrap(sched->brokers[i]) && !can_answer(sched->brokers[i]);
+	return has_failure ? signs->n_possible : signs->n_likely;
 }
 
 /* Rules S13 and S14. Moves may have ended while the list waited in a queue, or for a connection. */
@@ -112,6 +120,6 @@ void schedule_listed_moves(struct schedule *sched, size_t n_moves, mono_ms now)
 					  : 2 * trip + SLOW_ANSWER_MS;
 	bool has_waited = sched->times.is_alone && mono_since(now, list->timer.sent) > usual;
 
-	if (!list->is_first_over && (has_waited || n_moves < sched->source.n_moves))
+	if (!list->is_first_over && (has_waited || n_moves < count_expected_moves(sched)))
 		repeat_in_first_round(sched->metadata);
 }

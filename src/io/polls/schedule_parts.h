@@ -79,6 +79,12 @@ struct polled_broker {
 /* Which peers list all their topics, although the sample has only some (rule S19). */
 enum whole_peers { WHOLE_NONE, WHOLE_FIRST, WHOLE_BOTH };
 
+/* The partitions of one answer that may be moving. */
+struct move_signs {
+	size_t n_possible, n_likely;
+	bool has_offline_replica;
+};
+
 /* Without ZooKeeper: the last Metadata of all topics, and its comparison with other brokers. */
 struct source_check {
 	mono_ms since;      /* of the first answer with this digest; {0}: none has come */
@@ -98,7 +104,7 @@ struct source_check {
 	int n_sampled;       /* the source's answers since the last whole comparison */
 	mono_ms disputed;    /* when another broker last began to report something else */
 	mono_ms confirmed;   /* as in struct confirmation */
-	size_t n_moves;      /* partitions that look like a reassignment */
+	struct move_signs moves;
 	bool judges;
 	bool is_settled; /* the first round waits no longer */
 	int n_switches;
@@ -237,8 +243,7 @@ bool source_delays(const struct schedule *sched, const struct slot *slot);
 mono_ms source_deadline(const struct schedule *sched);
 /* The controller's broker has failed. It may have had a successor since the first Metadata. */
 void first_lose_controller(struct schedule *sched, bool was_connected, mono_ms now);
-/* The partitions that look like a reassignment. */
-size_t first_count_moves(const struct schedule *sched, const struct metadata *md);
+struct move_signs first_count_moves(const struct metadata *md);
 
 /* schedule_unlisted.c */
 void unlisted_confirm(struct schedule *sched, struct polled_broker *br);

@@ -95,17 +95,17 @@ static bool has_listed_broker(const struct schedule *sched)
 }
 
 /* What the last answers of the peers say about the source. */
-struct tally {
+struct peer_tally {
 	int n_answers, n_worse;
 	bool is_open;       /* a peer owes its answer, or has a newer cache */
 	mono_ms as_of;      /* of the oldest answer */
 	int32_t controller; /* as in struct confirmation */
 };
 
-static struct tally tally_peers(const struct schedule *sched)
+static struct peer_tally tally_peers(const struct schedule *sched)
 {
 	const struct source_check *source = &sched->source;
-	struct tally tally = { .controller = BROKER_NONE };
+	struct peer_tally tally = { .controller = BROKER_NONE };
 	int n_named = 0;
 
 	for (int i = 0; i < 2; i++) {
@@ -134,7 +134,7 @@ static struct tally tally_peers(const struct schedule *sched)
 }
 
 /* Rules V11 and V12. */
-static void note_confirmed(struct schedule *sched, const struct tally *tally)
+static void note_confirmed(struct schedule *sched, const struct peer_tally *tally)
 {
 	struct source_check *source = &sched->source;
 
@@ -151,7 +151,7 @@ void peers_update(struct schedule *sched)
 	choose_peers(sched);
 	if (sched->kraft.is_on)
 		return;
-	struct tally tally = tally_peers(sched);
+	struct peer_tally tally = tally_peers(sched);
 
 	note_confirmed(sched, &tally);
 }
@@ -166,7 +166,7 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 		return (struct confirmation){ .is_required = kraft_needs_confirmation(sched),
 			.as_of = source->confirmed };
 	choose_peers(sched);
-	struct tally tally = tally_peers(sched);
+	struct peer_tally tally = tally_peers(sched);
 
 	note_confirmed(sched, &tally);
 	return (struct confirmation){ .is_required = true,

@@ -108,8 +108,7 @@ static bool switch_if_outvoted(
 	return false;
 }
 
-/* A broker that has reported higher epochs than `view`, or BROKER_NONE. Prefers one that answers.
- */
+/* A broker with higher epochs than `view`, or BROKER_NONE. Prefers one that answers. */
 static int32_t find_newer(const struct schedule *sched, const struct cache_view *view)
 {
 	const struct source_check *source = &sched->source;
@@ -181,8 +180,7 @@ static bool replace_answer(
 		return true;
 	}
 	int32_t newer = find_newer(sched, &view);
-	/* A recreated topic also lowers the epochs, so without the source a second answer counts.
-	 */
+	/* A recreated topic also has lower epochs, so a second answer may have to count. */
 	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id)) &&
 		(newer == id || !can_answer(target_find(sched, newer)));
 
@@ -399,7 +397,7 @@ void schedule_source_metadata(
 	source->view = view;
 	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
-	source->n_moves = judges ? first_count_moves(sched, md) : 0;
+	source->moves = judges ? first_count_moves(md) : (struct move_signs){ 0 };
 	if (sched->kraft.is_on)
 		return;
 	if (!source->is_settled && md->controller != source->controller)

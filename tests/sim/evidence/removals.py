@@ -62,7 +62,7 @@ REMOVALS = {
     "S11": (UNLISTED, "now.ms + CACHE_LAG_MS", "now.ms"),
     "S12": always(UNLISTED, "peer->view.n_brokers <= sched->source.view.n_brokers"),
     "S13": never(FIRST, "mono_since(now, list->timer.sent) > usual"),
-    "S14": never(FIRST, "n_moves < sched->source.n_moves"),
+    "S14": never(FIRST, "n_moves < count_expected_moves(sched)"),
     "S15": without(SCHEDULE, "first_lose_controller(sched, br->link == LINK_UP, now)"),
     "S16": never(SOURCE, "br->id == own->controller"),
     "S17": never(SOURCE, "second->differs_since.ms > asked.ms"),

@@ -590,6 +590,18 @@ static void a_failed_probe_of_a_former_controller_proves_nothing(void **unused)
 	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
 }
 
+static void a_silent_successor_of_a_probed_controller_is_a_fault(void **unused)
+{
+	struct link_info link = { .state = LINK_FAILED, .error = "closed" };
+
+	alone("2.8", IN_SYNC);
+	fail_probe(3);
+	model_apply(fx->md, event_link(4, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+	fx->at += 1000;
+	fixture_said(fx, "lives 1 2 3 4\n" IN_SYNC "\nmetadata 1 all controller=4");
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
+}
+
 static void one_cache_alone_only_shows_that_its_controller_is_silent(void **unused)
 {
 	struct link_info link = { .state = LINK_FAILED, .error = "closed" };
@@ -615,6 +627,8 @@ static void an_older_cache_brings_no_broker_back_for_a_minute(void **unused)
 	fixture_said(fx, AFTER_STOP "metadata 4 all controller=4");
 	fixture_said(fx, BEFORE_STOP "metadata 3 all controller=4");
 	assert_int_equal(cluster_brokers_up(question.cl), 3);
+	fixture_said(fx, "lives 1 2 3 4\nmetadata 3 some controller=1");
+	assert_int_equal(question.cl->controller.broker, 4);
 	fx->at += 61000;
 	fixture_said(fx, BEFORE_STOP "metadata 3 all controller=4");
 	assert_int_equal(cluster_brokers_up(question.cl), 4);
@@ -659,6 +673,7 @@ UNIT_MAIN()
 		TEST(a_source_that_is_being_replaced_proves_no_lost_controller),
 		TEST(a_crash_after_the_reading_proves_no_lost_controller),
 		TEST(a_failed_probe_of_a_former_controller_proves_nothing),
+		TEST(a_silent_successor_of_a_probed_controller_is_a_fault),
 		TEST(one_cache_alone_only_shows_that_its_controller_is_silent),
 		TEST(an_older_cache_brings_no_broker_back_for_a_minute),
 		TEST(a_cache_with_one_lower_and_one_higher_epoch_shows_its_fault),
