@@ -275,7 +275,7 @@ static const char *why_not_cancelled(
 		return "The broker is down." RESUMES " Cancel it then.";
 	if (is_offline)
 		return "A log dir is offline." RESUMES " Cancel it then.";
-	if (!error || str_ends(error, RESUMES))
+	if (!error || error == dir_is_offline)
 		return error;
 	return drive_text(dr, "%s%s Kafka may continue the move without a throttle.", error,
 		str_ends(error, ".") ? "" : ".");
