@@ -26,6 +26,7 @@ struct forwarded {
 	int32_t broker;     /* of the last connection, as the schedule names it */
 	int n_retries;      /* of the open calls */
 	bool is_reused;     /* the connection has had an earlier answer */
+	bool was_suspended; /* kafops, since the connection began or last answered */
 	struct call_queue due, sent;
 
 	/* In ZooKeeper mode. */
@@ -83,6 +84,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	struct call_result result = request_decode(fw->kc, &call, fw->broker, answer);
 
 	fw->is_reused = true;
+	fw->was_suspended = false;
 	fw->n_retries = 0;
 	fw->rest = 0;
 	if (!result.ev)
@@ -176,7 +178,7 @@ static void connect_broker(struct forwarded *fw, const struct klink *link)
 		where.lookup_timeout_ms = where.ready_timeout_ms;
 		where.ready_timeout_ms = deadline(fw);
 		fw->broker = link->id;
-		fw->is_reused = false;
+		fw->is_reused = fw->was_suspended = false;
 		fw->conn = kconn_new(&where, kc->now);
 	}
 }
@@ -447,6 +449,17 @@ void forwarded_withdraw(struct forwarded *fw, const void *ctx)
 	call_queue_withdraw(&fw->sent, ctx);
 }
 
+/* Rule F6. The time limits have run on, although kafops didn't listen. */
+static void note_suspension(struct forwarded *fw)
+{
+	const struct kclient *kc = fw->kc;
+
+	if (!kc->until.ms || !has_overslept(mono_since(kc->now, kc->until)))
+		return;
+	fw->was_suspended = true;
+	fw->waits_since = kc->now;
+}
+
 void forwarded_turn(struct forwarded *fw)
 {
 	struct err err = { 0 };
@@ -457,9 +470,9 @@ void forwarded_turn(struct forwarded *fw)
 		connect_broker(fw, choose_link(fw));
 	if (!fw->conn)
 		return;
+	note_suspension(fw);
 	if (!kconn_on_ready(fw->conn, fw->kc->now, &err)) {
-		/* Rule F6. */
-		if (fw->kc->until.ms && has_overslept(mono_since(fw->kc->now, fw->kc->until)))
+		if (fw->was_suspended)
 			disconnect(fw);
 		else
 			lose_connection(fw, &err);

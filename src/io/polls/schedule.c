@@ -184,6 +184,10 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 	/* Rule S15. */
 	if (link == LINK_FAILED && !br->has_failed && id == sched->controller)
 		first_lose_controller(sched, br->link == LINK_UP, now);
+	if (link == LINK_FAILED && !br->has_failed && !is_bootstrap(br)) {
+		br->has_failed = true;
+		first_lose_broker(sched);
+	}
 	if (link != LINK_UP)
 		recall(sched, id, false, now);
 	for (int k = 0; k < POLL_KINDS && !is_bootstrap(br); k++) {

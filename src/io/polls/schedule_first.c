@@ -101,14 +101,14 @@ struct move_signs first_count_moves(const struct metadata *md)
 }
 
 /* Rule G1 finds the unlikely moves, but not after a broker has failed. */
-static size_t count_expected_moves(const struct schedule *sched)
+static bool lacks_listed_moves(const struct schedule *sched)
 {
 	const struct move_signs *signs = &sched->source.moves;
 	bool has_failure = signs->has_offline_replica;
 
 	for (size_t i = 0; i < sched->n_brokers; i++)
 		has_failure |= !is_bootstrap(sched->brokers[i]) && !can_answer(sched->brokers[i]);
-	return has_failure ? signs->n_possible : signs->n_likely;
+	return sched->source.n_listed < (has_failure ? signs->n_possible : signs->n_likely);
 }
 
 /* Rules S13 and S14. Moves may have ended while the list waited in a queue, or for a connection. */
@@ -120,6 +120,18 @@ void schedule_listed_moves(struct schedule *sched, size_t n_moves, mono_ms now)
 					  : 2 * trip + SLOW_ANSWER_MS;
 	bool has_waited = sched->times.is_alone && mono_since(now, list->timer.sent) > usual;
 
-	if (!list->is_first_over && (has_waited || n_moves < count_expected_moves(sched)))
+	if (list->is_first_over)
+		return;
+	sched->source.n_listed = n_moves;
+	sched->source.listed = now;
+	if (has_waited || lacks_listed_moves(sched))
+		repeat_in_first_round(sched->metadata);
+}
+
+void first_lose_broker(struct schedule *sched)
+{
+	bool is_before_list = sched->metadata->timer.sent.ms < sched->source.listed.ms;
+
+	if (is_before_list && !schedule_is_first_over(sched) && lacks_listed_moves(sched))
 		repeat_in_first_round(sched->metadata);
 }

@@ -105,6 +105,8 @@ struct source_check {
 	mono_ms disputed;    /* when another broker last began to report something else */
 	mono_ms confirmed;   /* as in struct confirmation */
 	struct move_signs moves;
+	mono_ms listed;  /* when the first list of moves came; {0}: it hasn't */
+	size_t n_listed; /* its moves */
 	bool judges;
 	bool is_settled; /* the first round waits no longer */
 	int n_switches;
@@ -243,6 +245,8 @@ bool source_delays(const struct schedule *sched, const struct slot *slot);
 mono_ms source_deadline(const struct schedule *sched);
 /* The controller's broker has failed. It may have had a successor since the first Metadata. */
 void first_lose_controller(struct schedule *sched, bool was_connected, mono_ms now);
+/* A broker has failed, so a command will not repeat its reading. */
+void first_lose_broker(struct schedule *sched);
 struct move_signs first_count_moves(const struct metadata *md);
 
 /* schedule_unlisted.c */
