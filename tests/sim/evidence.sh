@@ -28,12 +28,10 @@ for seed in 10698 12489 22211 22798 25293 25855 27649 28516 33458 36074 38401 50
     4183696 4184066 4198931 4203232 4207540 4268731 4510728 4520255 4523295 4532401 4537131 4539833 \
     4543427 4547923 4555183 4562562 4583086 4583809 4591986 4629991 4633488 4682291 5003778 5007519 \
     5504666 5505748 7001280 7004268 7006114 7006304 7009982 7010016 7012348 7017699 7507104 7524423 7531465 \
-    8105861 8153382; do
+    7536845 8105861 8153382 8350508; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
 # Moves onto a dead broker end between Metadata and their list, and have no partition to compare with.
 ok 'history 5006739 still counts too many partitions' grep -q '25 under-replicated' <(failures 1 5006739)
-# The console's own polls fill a narrow link.
-ok 'history 7536845 still gets its answer late' grep -q 'no answer when healthy' <(failures 1 7536845)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

@@ -299,6 +299,7 @@ struct cluster {
 	mono_ms outdated_at;         /* a later request for some topics found other brokers; {0}: none did */
 	mono_ms doubt_ended_at;      /* the last doubt about the source has ended (rule V5) */
 	struct confirmation confirmation; /* of that Metadata, by other brokers */
+	uint16_t previous_round_trip; /* of the Metadata before the last */
 	int32_t metadata_from;       /* who gave it */
 	int32_t metadata_controller; /* whom it names as controller; BROKER_NONE none or unknown */
 	uint16_t controller_polls;   /* answers in a row that named another than /controller */

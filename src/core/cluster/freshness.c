@@ -312,16 +312,16 @@ static struct evidence check_one_moment(const struct cluster *cl)
 }
 
 /* Rule V2. A reading is recent when it arrives, however slow the link or busy the cluster is. */
-static bool is_recent(const struct cluster *cl, mono_ms as_of)
+static bool is_recent(const struct cluster *cl, mono_ms as_of, dur_ms round_trip)
 {
-	dur_ms limit = DATA_RECENT_MS + RECENT_READINGS * cl->metadata_fact.round_trip;
+	dur_ms limit = DATA_RECENT_MS + RECENT_READINGS * round_trip;
 
 	return cl->is_replayed || mono_since(cl->now, as_of) <= limit;
 }
 
 static struct evidence check_recent(const struct cluster *cl)
 {
-	return is_recent(cl, cluster_as_of(cl)) ? enough : pending;
+	return is_recent(cl, cluster_as_of(cl), cl->metadata_fact.round_trip) ? enough : pending;
 }
 
 static bool is_confirmed(const struct cluster *cl, mono_ms asked)
@@ -332,7 +332,10 @@ static bool is_confirmed(const struct cluster *cl, mono_ms asked)
 		return true;
 	if (confirmation->as_of.ms < asked.ms || confirmation->is_contradicted)
 		return false;
-	return is_recent(cl, cluster_confirmed_as_of(cl));
+	/* The peers may still be answering, so a faster reading must not shorten their time. */
+	dur_ms round_trip = dur_longer(cl->metadata_fact.round_trip, cl->previous_round_trip);
+
+	return is_recent(cl, cluster_confirmed_as_of(cl), round_trip);
 }
 
 /* In the order of enum evidence_gap. */

@@ -398,6 +398,7 @@ static void take_absences(const struct telling *te)
 	/* Rule V8. */
 	if (fills && !model_grace_is_holding(te->md))
 		cl->topics_fact = model_fact(te->ev);
+	cl->previous_round_trip = cl->metadata_fact.round_trip;
 	cl->metadata_fact = model_fact(te->ev);
 	cl->metadata_from = te->ev->id;
 	te->md->bits |= cl->outdated_at.ms ? CHG_CLUSTER : 0;
