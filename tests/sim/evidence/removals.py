@@ -112,7 +112,7 @@ REMOVALS = {
     "L6": never("src/app/world/recorder.c", "sees_cluster(rc) && cluster_is_cut_off(cl)"),
     "L7": always(SILENCES, "cluster_last_heard(cl).ms >= si->noticed.ms"),
     "L8": never(SILENCES, "length && !same->ev.after"),
-    "L9": without(SILENCE, " || is_behind_answer(ln)"),
+    "L9": never(SILENCE, "other->requested.ms <= sent.ms"),
     "L10": (SILENCE, "ln->answering == ANSWERS_IN_TIME",
             "ln->answering == ANSWERS_IN_TIME || (ln->calls.n > 0 && oldest_out(ln))"),
     "L11": never(ASKS, "call->sent.ms < as->asked.ms"),
@@ -124,5 +124,6 @@ REMOVALS = {
     "G4": (METADATA, "if (may_move)\n", "if (false)\n"),
     "G5": without(METADATA, "te->md->cl.moves_doubted_at = te->ev->seen"),
     "G6": never(TRANSIENTS, "found.n_unlisted_moves > last->n_unlisted_moves"),
-    "G7": ("src/batch/batch.c", "from.ms + TRANSIENT_MS", "rs->last_begun.ms + TRANSIENT_MS"),
+    "G7": ("src/batch/batch.c", "mono_latest((mono_ms){ from.ms + TRANSIENT_MS }, after_list)",
+           "(mono_ms){ rs->last_begun.ms + TRANSIENT_MS }"),
 }

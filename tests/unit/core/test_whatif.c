@@ -569,6 +569,19 @@ static void a_crash_after_the_reading_proves_no_lost_controller(void **unused)
 	assert_int_equal(evidence_for(question.cl, EVIDENCE_SOURCE).gap, GAP_NO_CONTROLLER);
 }
 
+static void a_broker_that_answers_again_needs_a_new_reading(void **unused)
+{
+	struct link_info link = { .state = LINK_FAILED, .error = "closed" };
+
+	alone("2.8", IN_SYNC);
+	model_apply(fx->md, event_link(3, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+	fx->at += 1000;
+	fixture_said(fx, "link 3 up");
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_FOR_HEALTH).gap, GAP_PENDING);
+	fixture_said(fx, "lives 1 2 3 4\n" IN_SYNC "\nmetadata 4 all controller=4");
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_FOR_HEALTH).gap, GAP_NONE);
+}
+
 static void fail_probe(int32_t broker)
 {
 	struct event *failure = event_of_broker(
@@ -672,6 +685,7 @@ UNIT_MAIN()
 		TEST(a_migration_to_kraft_ends_the_wait_for_a_confirmation),
 		TEST(a_source_that_is_being_replaced_proves_no_lost_controller),
 		TEST(a_crash_after_the_reading_proves_no_lost_controller),
+		TEST(a_broker_that_answers_again_needs_a_new_reading),
 		TEST(a_failed_probe_of_a_former_controller_proves_nothing),
 		TEST(a_silent_successor_of_a_probed_controller_is_a_fault),
 		TEST(one_cache_alone_only_shows_that_its_controller_is_silent),

@@ -311,6 +311,20 @@ static void another_broker_reports_its_offset_before_it_gives_configs(void **sta
 	assert_int_equal(sim->sent[POLL_TOPIC_CONFIGS], 1);
 }
 
+static void a_step_to_an_offset_that_another_broker_has_reported_is_that_old(void **state)
+{
+	struct simulation *sim = *state;
+	int64_t offset = log_end(sim) + 10;
+	mono_ms first = sim->now, later = { first.ms + 3000 };
+
+	schedule_offset(sim->sched, 2, offset, first);
+	schedule_offset(sim->sched, 2, offset, later);
+	schedule_offset(sim->sched, 1, offset, later);
+	assert_int_equal(schedule_first_report(sim->sched, offset, later).ms, first.ms);
+	schedule_offset(sim->sched, 1, offset + 1, later);
+	assert_int_equal(schedule_first_report(sim->sched, offset + 1, later).ms, later.ms);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -328,6 +342,7 @@ UNIT_MAIN()
 		TEST(a_broker_that_is_ahead_replaces_one_whose_offset_stops),
 		TEST(a_small_cluster_with_late_answers_is_read_each_second),
 		TEST(a_broker_whose_offset_stops_is_replaced),
+		TEST(a_step_to_an_offset_that_another_broker_has_reported_is_that_old),
 		TEST(a_late_offset_makes_the_quorum_due),
 		TEST(another_broker_reports_its_offset_before_it_gives_configs),
 	};
