@@ -324,6 +324,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_losses.c \
 	src/core/model/model_metadata.c \
 	src/core/model/model_observe.c \
+	src/core/model/model_order.c \
 	src/core/model/model_priv.h \
 	src/core/model/model_refuser.c \
 	src/core/model/model_requests.c \

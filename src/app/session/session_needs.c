@@ -194,7 +194,12 @@ static void need_evidence(
 	for (size_t i = 0; i < declared->n; i++)
 		needs->question = mono_latest(needs->question, declared->v[i].metadata_from);
 	from = mono_latest(from, needs->question);
-	dur_ms age = mono_since(cl->now, mono_latest(from, cluster_as_of(cl)));
+	/* The other brokers have their own pace, so their confirmation can be the older fact. */
+	mono_ms as_of = cluster_as_of(cl);
+
+	if (cl->confirmation.is_required && !behaviour_of(cl)->has_quorum)
+		as_of = mono_earliest(as_of, cl->confirmation.as_of);
+	dur_ms age = mono_since(cl->now, mono_latest(from, as_of));
 
 	/* Only a later answer shows that the brokers have filled their caches. */
 	bool needs_recent = needs_have(declared, NEED_RECENT) || cl->is_cache_partial;

@@ -13,7 +13,7 @@
 #include "model_priv.h"
 
 /* Kafka prints an id in base64 for URLs, without padding. Zero means unknown, and gives "". */
-static struct identity identity_of(const struct md_topic *mt)
+struct identity model_identity_of(const struct md_topic *mt)
 {
 	static const uint8_t zero[MD_UUID_BYTES];
 	struct identity id = { 0 };
@@ -28,53 +28,10 @@ bool model_is_behind(const struct partition *pt, const struct md_partition *mp)
 	return pt && mp->leader_epoch >= 0 && mp->leader_epoch < pt->leader_epoch;
 }
 
-/* Only the id shows that a topic with lower epochs isn't a new one. */
-static bool has_only_lower_epochs(const struct cluster *cl, const struct metadata *answer)
-{
-	bool is_behind = false;
-
-	for (uint32_t t = 0; t < answer->n_topics; t++) {
-		const struct md_topic *mt = &answer->topics[t];
-		const struct topic *tp = cluster_topic_find(cl, mt->name);
-		struct identity id = identity_of(mt);
-
-		if (!topic_is(tp, &id))
-			continue;
-		for (uint32_t i = 0; i < mt->n_partitions; i++) {
-			const struct md_partition *mp = &mt->partitions[i];
-			const struct partition *pt = topic_partition_find(tp, mp->partition);
-
-			if (pt && mp->leader_epoch > pt->leader_epoch)
-				return false;
-			is_behind |= model_is_behind(pt, mp);
-		}
-	}
-	return is_behind;
-}
-
-/* Rule V13. */
-bool model_drops_older_cache(struct model *md, const struct event *ev)
-{
-	const struct metadata_answer *answer = ev->u.metadata;
-	const struct cluster *cl = &md->cl;
-
-	if (cl->mode == MODE_ZOOKEEPER || ev->id == cl->metadata_from)
-		return false;
-	/* A cluster that was restored from a backup keeps its lower epochs. */
-	if (mono_since(ev->seen, cl->topics_fact.seen) > LONG_CACHE_LAG_MS)
-		return false;
-	/* A part of Metadata may have no epoch to compare. */
-	if (!answer->is_all && md->has_older_cache && ev->id == md->older_cache)
-		return true;
-	md->has_older_cache = has_only_lower_epochs(cl, &answer->md);
-	md->older_cache = ev->id;
-	return md->has_older_cache;
-}
-
 bool model_is_recreated(const struct model *md, const struct topic *tp, const struct md_topic *mt,
 	const struct event *ev)
 {
-	struct identity id = identity_of(mt);
+	struct identity id = model_identity_of(mt);
 
 	if (topic_is(tp, &id) || topic_replaces(tp, &id))
 		return topic_replaces(tp, &id);
@@ -95,7 +52,7 @@ void model_identify(struct model *md, struct topic *tp, const struct md_topic *m
 		return;
 	uint32_t serial = tp->identity.serial ? tp->identity.serial : ++md->serial;
 
-	tp->identity = identity_of(mt);
+	tp->identity = model_identity_of(mt);
 	tp->identity.serial = serial;
 	if (tp->identity.topic_id[0])
 		tp->topic_id = mem_strdup(tp->identity.topic_id);

@@ -348,15 +348,20 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 	if (mt->n_partitions > 0)
 		model_observe_report(te->md, te->ev, mt->name, KNOW_PRESENT);
 	if (tp != NULL && cl->mode != MODE_ZOOKEEPER && model_is_recreated(te->md, tp, mt, te->ev)) {
+		model_order_note(te->md, tp, false, te->ev->seen);
 		model_topic_remove(te->md, tp);
 		tp = NULL;
 	}
-	if (tp == NULL && may_fill(&cl->topics_fact))
+	bool is_new = tp == NULL && may_fill(&cl->topics_fact);
+
+	if (is_new)
 		tp = model_topic_add(te->md, mt->name, how);
 	if (tp != NULL)
 		take_topic(te, tp, mt);
 	else
 		md_only_note(te, mt);
+	if (is_new)
+		model_order_note(te->md, tp, true, te->ev->seen);
 }
 
 /* The next topics, of `most` partitions or a little more. */
@@ -388,6 +393,7 @@ static void take_absences(const struct telling *te)
 			continue;
 		if (fills) {
 			model_note_topic(te->md, TRANSITION_TOPIC_DELETED, cl->topics[i]);
+			model_order_note(te->md, cl->topics[i], false, te->ev->seen);
 			model_topic_remove(te->md, cl->topics[i]);
 			continue;
 		}

@@ -30,6 +30,21 @@ struct grace {
 	} shrink;
 };
 
+/* A topic was created or deleted. */
+struct topic_change {
+	struct identity identity;
+	bool exists;
+	mono_ms seen; /* {0}: unused */
+};
+
+enum { ORDER_CHANGES = 16 };
+
+struct cache_order {
+	struct topic_change changes[ORDER_CHANGES]; /* the latest */
+	bool has_dropped;                           /* the last answer of this broker: */
+	int32_t dropped_from;
+};
+
 struct model {
 	struct cluster cl;
 	int64_t newest_zxid;     /* the highest mzxid that was read */
@@ -39,8 +54,7 @@ struct model {
 	uint32_t serial;         /* of the newest identity */
 	uint8_t overdue_kind;    /* of the event that set cl.is_overdue */
 	bool may_be_starting;    /* all brokers may have restarted, and no answer has shown a filled cache since */
-	bool has_older_cache; /* rule V13 has dropped the last answer of the broker `older_cache` */
-	int32_t older_cache;
+	struct cache_order order;
 	mono_ms controlled_since; /* the first answer with a working controller after that; {0}: none */
 	uint32_t bits;            /* CHG_* */
 	struct topic **changed;   /* topics with `dirty` */
@@ -121,6 +135,11 @@ void model_offsets(struct model *md, struct event *ev);
 void model_identify(struct model *md, struct topic *tp, const struct md_topic *mt);
 /* The answer is older than what the model has. */
 bool model_is_behind(const struct partition *pt, const struct md_partition *mp);
+struct identity model_identity_of(const struct md_topic *mt);
+
+/* model_order.c: without ZooKeeper */
+/* The topic has just been created, or is about to be removed. */
+void model_order_note(struct model *md, const struct topic *tp, bool exists, mono_ms now);
 /* The Metadata of `ev` is from another broker, whose cache is older than the model. */
 bool model_drops_older_cache(struct model *md, const struct event *ev);
 

@@ -47,7 +47,7 @@ REMOVALS = {
     "V10": never("src/core/health/whatif.c", "wi->doubt.kind == STOP_PENDING"),
     "V11": never(FRESHNESS, "!is_confirmed(cl, asked)"),
     "V12": never(FRESHNESS, "confirmed.ms + DATA_RECENT_MS < as_of.ms"),
-    "V13": always("src/core/model/model_identity.c", "ev->id == cl->metadata_from"),
+    "V13": always("src/core/model/model_order.c", "ev->id == cl->metadata_from"),
     "V14": always(FRESHNESS, "!confirmation->is_required || behaviour_of(cl)->has_quorum"),
     "S1": (FIRST, "wait > 0 ? source->wait_from.ms + wait : 0", "0"),
     "S2": without(DUE, "due = mono_latest(due, source_awaits_peers_until(sched))"),

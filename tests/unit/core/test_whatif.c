@@ -647,6 +647,26 @@ static void an_older_cache_brings_no_broker_back_for_a_minute(void **unused)
 	assert_int_equal(cluster_brokers_up(question.cl), 4);
 }
 
+#define TOPIC_B "says b 0 id=2 epoch=0 leader=2 replicas=2 isr=2\n"
+
+static void an_older_cache_undoes_no_deletion_or_creation_unless_it_shows_a_fault(void **unused)
+{
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx, BEFORE_STOP TOPIC_B "metadata 4 all controller=4\nreassigning 4\nasked");
+	fixture_said(fx, BEFORE_STOP "metadata 4 all controller=4");
+	fixture_said(fx, BEFORE_STOP TOPIC_B "metadata 3 all controller=4");
+	assert_null(cluster_topic_find(question.cl, "b"));
+	fixture_said(fx,
+		BEFORE_STOP "says c 0 id=3 epoch=0 leader=2 replicas=2 isr=2\n"
+			    "metadata 4 all controller=4");
+	fixture_said(fx, BEFORE_STOP "metadata 3 all controller=4");
+	assert_non_null(cluster_topic_find(question.cl, "c"));
+	fixture_said(fx,
+		"lives 1 2 3 4\nsays a 0 id=1 epoch=5 leader=1 replicas=1,2,3 isr=1\n"
+		"metadata 3 all controller=4");
+	assert_int_equal(topic_count(&question.cl->totals, PT_UNDER), 1);
+}
+
 static void a_cache_with_one_lower_and_one_higher_epoch_shows_its_fault(void **unused)
 {
 	model_set_mode(fx->md, MODE_BROKERS);
@@ -690,6 +710,7 @@ UNIT_MAIN()
 		TEST(a_silent_successor_of_a_probed_controller_is_a_fault),
 		TEST(one_cache_alone_only_shows_that_its_controller_is_silent),
 		TEST(an_older_cache_brings_no_broker_back_for_a_minute),
+		TEST(an_older_cache_undoes_no_deletion_or_creation_unless_it_shows_a_fault),
 		TEST(a_cache_with_one_lower_and_one_higher_epoch_shows_its_fault),
 		TEST(new_brokers_with_old_leaders_prove_nothing),
 		TEST(one_of_three_replicas_can_stop_and_two_never),
