@@ -3,7 +3,6 @@
 
 import re
 import statistics
-import time
 from collections import Counter
 from datetime import datetime, timezone
 
@@ -158,7 +157,7 @@ class Judge:
                 self.error("wrong events", at, f"invented {row['cause']}: {row['topic']}")
             expected[row["cause"]].discard(row["topic"])
 
-    def check(self):
+    def check(self, watched_until):
         begin = self.episodes[0].begin
         for episode in self.faults:
             dropped = dropped_followers(episode.injected, episode.repaired)
@@ -167,7 +166,7 @@ class Judge:
             self.check_alarm(episode)
             self.check_story(episode)
             begin = episode.recovered
-        self.check_routine(begin, time.time())
+        self.check_routine(begin, watched_until)
         self.check_topics()
         return not self.errors
 

@@ -77,8 +77,9 @@ def main(setup, seed, *names):
         with contextlib.ExitStack() as stack:
             generator = Generator(cluster, source, random, stack)
             is_complete = generate(generator, idle, busy, stack)
+            watched_until = time.time()
         judge = Judge(generator)
-        has_passed = judge.check()
+        has_passed = judge.check(watched_until)
         judge.print_figures(f"{setup}, seed {seed}, {len(busy)} episodes next to busy loops")
     return is_complete and has_passed
 
