@@ -33,5 +33,13 @@ for seed in 10698 12489 22211 22798 25293 25855 27649 28516 33458 36074 38401 50
 done
 # Moves onto a dead broker end between Metadata and their list, and have no partition to compare with.
 ok 'history 5006739 still counts too many partitions' grep -q '25 under-replicated' <(failures 1 5006739)
+# After a lost network, requests that need ZooKeeper still count as open, so kafops sends no other.
+ok 'history 10033853 still gets its answer late' grep -q 'no answer when healthy' <(failures 1 10033853)
+# On KRaft, an old cache lists only its own broker, and its offset seems to stand still.
+ok 'history 10037390 still blames the controllers' grep -q "controllers don't answer" <(failures 1 10037390)
+# Each request takes a busy source almost 2 s, so its offset comes too late to keep SAFE on the screen.
+for seed in 10051159 10052603; do
+    ok "history $seed still withdraws SAFE" grep -q 'no answer when healthy' <(failures 1 "$seed")
+done
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing
