@@ -60,7 +60,8 @@ wait_text 'no working controller'
 forget_requests
 printf 'delete\t/controller\ncreate-e\t/controller\t{"version":1,"brokerid":1}\n' >"$scratch/election"
 sandbox zk-hold successor "$scratch/election" >/dev/null
-ok 'a controller that has lost a probe gets another one when it is elected again' \
+# Without an election, the probe is repeated after a minute too.
+WAIT=30 ok 'a controller that has lost a probe gets another one when it is elected again' \
     poll has_requests reassignments 1
 ok '... which ends the alarm' wait_gone 'no working controller'
 keys q

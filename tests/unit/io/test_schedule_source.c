@@ -470,6 +470,43 @@ static void a_question_goes_to_the_peers_before_the_source(void **state)
 	schedule_free(&sim.sched);
 }
 
+static void a_second_question_does_not_wait_again_for_a_peer_that_differs(void **state)
+{
+	struct simulation sim;
+	struct request request;
+
+	begin(&sim);
+	sim.caches[1].has_new_topic = true;
+	schedule_follow(sim.sched, &(struct needs){ .question = sim.now });
+	for (int i = 0; i < 2; i++) {
+		assert_true(schedule_next(sim.sched, sim.now, &request.kind, &request.id));
+		answer(&sim, request.kind, request.id);
+	}
+	int n_before = sim.n_readings;
+
+	sim.now.ms += STEP_MS;
+	schedule_follow(sim.sched, &(struct needs){ .question = sim.now });
+	while (schedule_next(sim.sched, sim.now, &request.kind, &request.id))
+		if (request.id != 1)
+			answer(&sim, request.kind, request.id);
+	assert_int_equal(sim.n_readings, n_before + 1);
+	schedule_free(&sim.sched);
+}
+
+static void a_broker_that_all_caches_list_a_moment_later_is_not_unregistered(void **state)
+{
+	struct simulation sim;
+
+	connect_all(&sim, true, 0);
+	set_all_caches(&sim, (struct cache){ .lists_fourth_broker = false });
+	run(&sim, CACHE_LAG_MS / 2);
+	set_all_caches(&sim, (struct cache){ .lists_fourth_broker = true });
+	run(&sim, 5000);
+	assert_true(schedule_is_first_over(sim.sched));
+	assert_false(sim.found_unregistered);
+	schedule_free(&sim.sched);
+}
+
 /* A single reading has its Metadata, and waits for the list of moves. */
 static void await_list(struct simulation *sim, bool has_move, dur_ms time)
 {
@@ -542,6 +579,8 @@ UNIT_MAIN()
 		cmocka_unit_test(an_outvoted_broker_is_the_last_choice_also_when_it_agrees_again),
 		cmocka_unit_test(a_source_that_changes_with_the_second_peer_is_not_outvoted),
 		cmocka_unit_test(a_question_goes_to_the_peers_before_the_source),
+		cmocka_unit_test(a_second_question_does_not_wait_again_for_a_peer_that_differs),
+		cmocka_unit_test(a_broker_that_all_caches_list_a_moment_later_is_not_unregistered),
 		cmocka_unit_test(metadata_is_repeated_only_if_the_first_list_lacks_its_move),
 		cmocka_unit_test(old_metadata_is_repeated_when_its_controller_fails),
 		cmocka_unit_test(new_metadata_is_repeated_when_its_connected_controller_fails),
