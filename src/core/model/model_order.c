@@ -27,14 +27,14 @@ void model_order_note(struct model *md, const struct topic *tp, bool exists, mon
 }
 
 /* How an answer differs from the model. */
-struct difference {
+struct cache_difference {
 	bool has_lower_epoch, has_higher_epoch;
 	bool has_new_fault;
 	bool is_listed[ORDER_CHANGES]; /* the topic of each change */
 };
 
 static void compare_topic(
-	const struct model *md, const struct md_topic *mt, struct difference *diff)
+	const struct model *md, const struct md_topic *mt, struct cache_difference *diff)
 {
 	const struct topic *tp = cluster_topic_find(&md->cl, mt->name);
 	struct identity id = model_identity_of(mt);
@@ -56,7 +56,8 @@ static void compare_topic(
 	}
 }
 
-static bool undoes_topic_change(const struct model *md, const struct difference *diff, mono_ms now)
+static bool undoes_topic_change(
+	const struct model *md, const struct cache_difference *diff, mono_ms now)
 {
 	for (size_t i = 0; i < ORDER_CHANGES; i++) {
 		const struct topic_change *change = &md->order.changes[i];
@@ -71,8 +72,8 @@ static bool undoes_topic_change(const struct model *md, const struct difference 
 
 static bool is_older(const struct model *md, const struct metadata_answer *answer, mono_ms now)
 {
-	struct difference diff = { .has_new_fault =
-					   answer->md.n_brokers < cluster_brokers_up(&md->cl) };
+	struct cache_difference diff = { .has_new_fault = answer->md.n_brokers <
+			cluster_brokers_up(&md->cl) };
 
 	for (uint32_t t = 0; t < answer->md.n_topics; t++)
 		compare_topic(md, &answer->md.topics[t], &diff);
