@@ -22,11 +22,12 @@ struct parked_probe {
 
 struct forwarded {
 	struct kclient *kc;
-	struct kconn *conn; /* NULL: none */
-	int32_t broker;     /* of the last connection, as the schedule names it */
-	int n_retries;      /* of the open calls */
-	bool is_reused;     /* the connection has had an earlier answer */
-	bool was_suspended; /* kafops, since the connection began or last answered */
+	struct kconn *conn;      /* NULL: none */
+	int32_t broker;          /* of the last connection, as the schedule names it */
+	int n_retries;           /* of the open calls */
+	bool is_reused;          /* the connection has had an earlier answer */
+	bool was_suspended;      /* kafops, since the connection began or last answered */
+	bool has_had_second_try; /* for that reason, since the last answer */
 	struct call_queue due, sent;
 
 	/* In ZooKeeper mode. */
@@ -84,7 +85,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	struct call_result result = request_decode(fw->kc, &call, fw->broker, answer);
 
 	fw->is_reused = true;
-	fw->was_suspended = false;
+	fw->was_suspended = fw->has_had_second_try = false;
 	fw->n_retries = 0;
 	fw->rest = 0;
 	if (!result.ev)
@@ -449,15 +450,19 @@ void forwarded_withdraw(struct forwarded *fw, const void *ctx)
 	call_queue_withdraw(&fw->sent, ctx);
 }
 
+static bool has_woken_late(const struct kclient *kc)
+{
+	return kc->until.ms && has_overslept(mono_since(kc->now, kc->until));
+}
+
 /* Rule F6. The time limits have run on, although kafops didn't listen. */
 static void note_suspension(struct forwarded *fw)
 {
-	const struct kclient *kc = fw->kc;
-
-	if (!kc->until.ms || !has_overslept(mono_since(kc->now, kc->until)))
+	/* A starved process wakes late again and again, and must still raise its alarm. */
+	if (!has_woken_late(fw->kc) || fw->was_suspended || fw->has_had_second_try)
 		return;
 	fw->was_suspended = true;
-	fw->waits_since = kc->now;
+	fw->waits_since = fw->kc->now;
 }
 
 void forwarded_turn(struct forwarded *fw)
@@ -472,7 +477,8 @@ void forwarded_turn(struct forwarded *fw)
 		return;
 	note_suspension(fw);
 	if (!kconn_on_ready(fw->conn, fw->kc->now, &err)) {
-		if (fw->was_suspended)
+		fw->has_had_second_try |= fw->was_suspended;
+		if (fw->was_suspended || has_woken_late(fw->kc))
 			disconnect(fw);
 		else
 			lose_connection(fw, &err);
