@@ -78,11 +78,23 @@ WITH_PAUSE(ssize_t, send, (int fd, const void *buf, size_t n, int flags), (fd, b
 WITH_PAUSE(ssize_t, recv, (int fd, void *buf, size_t n, int flags), (fd, buf, n, flags))
 WITH_PAUSE(int, poll, (struct pollfd * fds, nfds_t nfds, int timeout), (fds, nfds, timeout))
 WITH_PAUSE(int, close, (int fd), (fd))
-WITH_PAUSE(int, getaddrinfo,
-	(const char *name, const char *service, const struct addrinfo *req, struct addrinfo **pai),
-	(name, service, req, pai))
 WITH_PAUSE(int, pthread_cond_signal, (pthread_cond_t * cond), (cond))
 WITH_PAUSE(int, pthread_cond_broadcast, (pthread_cond_t * cond), (cond))
+
+/* A numeric address needs no name server. */
+__attribute__((visibility("default"))) int getaddrinfo(
+	const char *name, const char *service, const struct addrinfo *req, struct addrinfo **pai)
+{
+	union {
+		void *symbol;
+		typeof(getaddrinfo) *call;
+	} next = { dlsym(RTLD_NEXT, "getaddrinfo") };
+	int result = next.call(name, service, req, pai);
+
+	if (!req || !(req->ai_flags & AI_NUMERICHOST))
+		pause_after("getaddrinfo");
+	return result;
+}
 
 /* The sanitizer's free() reads the clock and dlsym() frees, so this goes straight to the kernel. */
 __attribute__((visibility("default"))) int clock_gettime(clockid_t clock_id, struct timespec *tp)
