@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -19,8 +20,11 @@ import org.apache.kafka.common.config.ConfigResource;
 public class TopicOperator {
     public static void main(String[] args) throws Exception {
         NewTopic topic = KafkaTool.topic(Arrays.copyOfRange(args, 2, args.length), Short.MAX_VALUE);
-        AdminClient admin = AdminClient.create(KafkaTool.properties(args[0]));
+        Properties properties = KafkaTool.properties(args[0]);
+        properties.put("request.timeout.ms", "2000"); // the client may choose a paused broker
+        AdminClient admin = AdminClient.create(properties);
         for (;;) {
+            long pauseSeconds = Long.parseLong(args[1]);
             try {
                 if (admin.listTopics().names().get().contains(topic.name()))
                     revert(admin, topic);
@@ -28,8 +32,9 @@ public class TopicOperator {
                     admin.createTopics(List.of(topic)).all().get();
             } catch (ExecutionException why) {
                 System.err.println(why.getCause());
+                pauseSeconds = 1;
             }
-            Thread.sleep(1000 * Long.parseLong(args[1]));
+            Thread.sleep(1000 * pauseSeconds);
         }
     }
 
