@@ -21,7 +21,10 @@ near()
 }
 of() { echo "first(.items[] | select(.$1 == $2)).$3"; }
 sample() { batch "${@:2}" --json >"$1.json" & samplers+=($!); }
-has_trimmed() { [ "$(kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:-2" | awk '{ print $NF }')" -gt 0 ]; }
+offset_of() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:$2" | awk '{ print $NF }'; }
+has_trimmed() { [ "$(offset_of "$1" -2)" -gt 0 ]; }
+# has_caught_up TOPIC RATE: a producer that was held up writes faster than its rate.
+has_caught_up() { [ "$(offset_of "$1" -1)" -ge $(($2 * (SECONDS - loaded - 2))) ]; }
 
 groups_cluster "${1:-4.4.0}" 3 --set '*:log.retention.check.interval.ms=2000' --set '*:log.cleaner.backoff.ms=1000' \
     --set '*:auto.leader.rebalance.enable=false'
@@ -34,10 +37,12 @@ END
 load plain 200
 load held 500
 load keyed 300 10
+loaded=$SECONDS
 poll has_trimmed held
 
 limit=16000000
 console_start 80x24 "${connect[@]}" --operate --view overview --log-dir-size 1:"$(items 'select(.broker == 1).log_dir' dirs --replicas --topic plain)=1GB"
+poll has_caught_up keyed 300
 samplers=()
 for command in topics brokers; do sample $command $command --sample 30s; done
 sample dirs dirs --sample 30s --log-dir-size $limit
@@ -58,16 +63,16 @@ is 'a topic at its retention fills no disk' \
 is 'a disk that fills in minutes is critical' \
     "$(jq -r '.items[] | [.status, (.findings[].kind | select(test("log-dir")))] | join(" ")' status.json)" 'critical log-dir-full log-dir-filling'
 
+is_full() { [ "$(items 'select(.broker == 1).size_bytes' dirs | sort -n | tail -1)" -ge $limit ]; }
+WAIT=200 PAUSE=1 poll is_full
+ok 'the time until full is within 20 %' near 20 $((SECONDS - measured)) \
+    '[.items[] | select(.broker == 1).seconds_until_full] | max' dirs.json
+
 ok 'the overview shows when it is full' wait_text -E 'Log dirs .*! full in 1h[12][0-9]m: broker 1'
 screen | diag
 keys 6 Enter
 ok "the log dir's page says what fills it" wait_text -E 'plain (━)+ +19[0-9] KiB/s'
 screen | diag
-
-is_full() { [ "$(items 'select(.broker == 1).size_bytes' dirs | sort -n | tail -1)" -ge $limit ]; }
-WAIT=200 PAUSE=1 poll is_full
-ok 'the time until full is within 20 %' near 20 $((SECONDS - measured)) \
-    '[.items[] | select(.broker == 1).seconds_until_full] | max' dirs.json
 
 keys t 1m Enter
 ok 'a shorter retention has a forecast' wait_text -E 'deletes up to [0-9,]+ of [0-9,]+ records'
