@@ -20,7 +20,6 @@ true_states() { printf '%s\n' "${types[@]/#/healthy-}" "${types[@]/#/stuck-}" | 
 shows() { [ "$(states)" = "$1" ]; }
 all_read() { [ "$(batch groups --topic orders --partitions --json | jq '[.items[].committed | select(. > 0)] | length')" -ge 96 ]; }
 batch_lag() { items '"\(.lag) \(.lost)"' groups --group acknowledged; }
-first_offset() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:-2" | awk '{ print $NF }'; }
 
 start_groups()
 {

@@ -21,10 +21,9 @@ near()
 }
 of() { echo "first(.items[] | select(.$1 == $2)).$3"; }
 sample() { batch "${@:2}" --json >"$1.json" & samplers+=($!); }
-offset_of() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:$2" | awk '{ print $NF }'; }
-has_trimmed() { [ "$(offset_of "$1" -2)" -gt 0 ]; }
+has_trimmed() { [ "$(first_offset "$1")" -gt 0 ]; }
 # has_caught_up TOPIC RATE: a producer that was held up writes faster than its rate.
-has_caught_up() { [ "$(offset_of "$1" -1)" -ge $(($2 * (SECONDS - loaded - 2))) ]; }
+has_caught_up() { [ "$(end_offset "$1")" -ge $(($2 * (SECONDS - loaded - 2))) ]; }
 
 groups_cluster "${1:-4.4.0}" 3 --set '*:log.retention.check.interval.ms=2000' --set '*:log.cleaner.backoff.ms=1000' \
     --set '*:auto.leader.rebalance.enable=false'

@@ -80,7 +80,6 @@ for topic in half seven future sized keyless old fallback; do
     for offset in 100 1200 2990; do raw commit at-$offset $topic $offset; done
 done
 
-first_offset() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:-2" | awk '{ print $NF }'; }
 is_cut() { [ "$(first_offset "$1")" -gt 0 ]; }
 findings() { jq -r '.items[0] | [.findings[].kind, .records_removed] | join(" ")' "$1.json"; }
 # gets GROUP: counts what a consumer with auto.offset.reset=latest reads from the topic `stopped`.

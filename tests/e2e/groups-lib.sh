@@ -39,6 +39,11 @@ prints() { [ "$("${@:2}")" = "$1" ]; }
 # items FILTER ARG...: prints jq's FILTER of each item of a command.
 items() { batch "${@:2}" --json | jq -r ".items[] | $1"; }
 
+# first_offset TOPIC, end_offset TOPIC: of partition 0, as Kafka reports them to another client.
+offset_at() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:$2" | awk '{ print $NF }'; }
+first_offset() { offset_at "$1" -2; }
+end_offset() { offset_at "$1" -1; }
+
 # load TOPIC PER_SECOND [KEYS]: writes records of 1,000 bytes until the test ends. Sets $loader.
 load()
 {
