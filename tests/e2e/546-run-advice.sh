@@ -66,6 +66,8 @@ screen_has_wrapped() { screen | tr -d ' \n' | grep -qF -- "${1// /}"; }
 
 saved_mode_is() { [ "$(jq -r .mode "$folder/$1.json")" = "$2" ]; }
 
+is_order_in_force() { [ "$(jq .open_order "$folder/$1.json")" != true ]; }
+
 has_ended() { [ "$(jq .ended_at "$folder/$1.json")" != 0 ]; }
 
 zk_up
@@ -184,6 +186,7 @@ send :runs Enter Enter c
 wait_text 'Resume it?'
 send yes Enter
 poll saved_mode_is grow active
+poll is_order_in_force grow # until then, the console would replace a process that hangs
 console_select 1
 ok 'a message about a paused run ends with the pause' wait_gone 'is paused'
 console_select 0

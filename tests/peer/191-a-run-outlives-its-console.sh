@@ -61,18 +61,19 @@ wait_text HEALTHY
 ok '... only once' screen_lacks 'Run first: done.'
 
 begin second
-kill -STOP "$(console_pid)"
-is 'a suspended console stalls no run' "$(answer_of .complete reassign --control second --pause --operate --execute)" '0 true'
-kill -CONT "$(console_pid)"
-wait_text PAUSED
-keys c
-ok 'a console steers its own run without a question' wait_text RUNNING
+# Before any request: a console with a pending request would replace the process.
 kill -STOP "$(run_processes)"
 ok 'the console names a process that hangs' wait_text "process $(run_processes) on"
 kill -KILL "$(run_processes)"
 ok '... and one that was killed' wait_text 'process has ended'
 keys c && answer yes
 ok '... and resumes its run' poll has_state second running
+kill -STOP "$(console_pid)"
+is 'a suspended console stalls no run' "$(answer_of .complete reassign --control second --pause --operate --execute)" '0 true'
+kill -CONT "$(console_pid)"
+wait_text PAUSED
+keys c
+ok 'a console steers its own run without a question' wait_text RUNNING
 keys :quit Enter
 ok 'quitting asks about the run' wait_text 'type leave or interrupt'
 answer yes
