@@ -22,7 +22,7 @@ struct confirmation {
 	bool is_source_changing; /* another broker is about to replace its answer */
 	bool is_contradicted;    /* each of them shows more replicas out of sync */
 	mono_ms as_of;           /* they had nothing newer or worse by then; {0}: not yet */
-	int32_t controller;      /* that all of them name; BROKER_NONE: they differ */
+	int32_t controller;      /* that those without an older cache name; else BROKER_NONE */
 	mono_ms controller_as_of; /* {0}: no other broker has answered */
 };
 

@@ -39,17 +39,24 @@ static void compare_topic(
 	const struct topic *tp = cluster_topic_find(&md->cl, mt->name);
 	struct identity id = model_identity_of(mt);
 
-	for (size_t i = 0; i < ORDER_CHANGES; i++)
-		diff->is_listed[i] |= identity_same(&id, &md->order.changes[i].identity);
+	for (size_t i = 0; i < ORDER_CHANGES; i++) {
+		if (!identity_same(&id, &md->order.changes[i].identity))
+			continue;
+		diff->is_listed[i] = true;
+		if (!md->order.changes[i].exists)
+			return;
+	}
 	/* Only the id shows that a topic with lower epochs isn't a new one. */
 	if (!topic_is(tp, &id))
-		return;
+		tp = NULL;
 	for (uint32_t i = 0; i < mt->n_partitions; i++) {
 		const struct md_partition *mp = &mt->partitions[i];
 		const struct partition *pt = topic_partition_find(tp, mp->partition);
 
-		if (!pt)
+		if (!pt) {
+			diff->has_new_fault |= mp->leader < 0 || mp->n_isr < mp->n_replicas;
 			continue;
+		}
 		diff->has_lower_epoch |= model_is_behind(pt, mp);
 		diff->has_higher_epoch |= mp->leader_epoch > pt->leader_epoch;
 		diff->has_new_fault |= mp->n_isr < pt->n_isr;
@@ -96,9 +103,9 @@ bool model_drops_older_cache(struct model *md, const struct event *ev)
 	if (mono_since(ev->seen, cl->topics_fact.seen) > LONG_CACHE_LAG_MS)
 		return false;
 	/* A part of Metadata may have nothing to compare. */
-	if (!answer->is_all && md->order.has_dropped && ev->id == md->order.dropped_from)
+	if (!answer->is_all && md->order.has_dropped && ev->id == md->order.compared_from)
 		return true;
 	md->order.has_dropped = is_older(md, answer, ev->seen);
-	md->order.dropped_from = ev->id;
+	md->order.compared_from = ev->id;
 	return md->order.has_dropped;
 }

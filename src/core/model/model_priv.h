@@ -41,8 +41,8 @@ enum { ORDER_CHANGES = 16 };
 
 struct cache_order {
 	struct topic_change changes[ORDER_CHANGES]; /* the latest */
-	bool has_dropped;                           /* the last answer of this broker: */
-	int32_t dropped_from;
+	int32_t compared_from;                      /* the broker of the last comparison */
+	bool has_dropped;                           /* that broker's answer was older */
 };
 
 struct model {

@@ -26,8 +26,8 @@ struct forwarded {
 	int32_t broker;          /* of the last connection, as the schedule names it */
 	int n_retries;           /* of the open calls */
 	bool is_reused;          /* the connection has had an earlier answer */
-	bool was_suspended;      /* kafops, since the connection began or last answered */
-	bool has_had_second_try; /* for that reason, since the last answer */
+	bool was_suspended;      /* kafops was, since the connection began or last answered */
+	bool has_had_second_try; /* a suspension has excused a failure since the last answer */
 	struct call_queue due, sent;
 
 	/* In ZooKeeper mode. */

@@ -245,7 +245,7 @@ bool source_delays(const struct schedule *sched, const struct slot *slot);
 mono_ms source_deadline(const struct schedule *sched);
 /* The controller's broker has failed. It may have had a successor since the first Metadata. */
 void first_lose_controller(struct schedule *sched, bool was_connected, mono_ms now);
-/* A broker has failed, so a command will not repeat its reading. */
+/* A broker has failed. Reads Metadata again if the first list of moves lacks some (rule S14). */
 void first_lose_broker(struct schedule *sched);
 struct move_signs first_count_moves(const struct metadata *md);
 

@@ -667,6 +667,17 @@ static void an_older_cache_undoes_no_deletion_or_creation_unless_it_shows_a_faul
 	assert_int_equal(topic_count(&question.cl->totals, PT_UNDER), 1);
 }
 
+static void a_fault_of_a_recreated_topic_is_not_taken_for_an_older_cache(void **unused)
+{
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx, BEFORE_STOP "metadata 4 all controller=4\nreassigning 4\nasked");
+	fixture_said(fx, BEFORE_STOP TOPIC_B "metadata 4 all controller=4");
+	fixture_said(fx,
+		BEFORE_STOP "says b 0 id=3 epoch=0 leader=2 replicas=2,3 isr=2\n"
+			    "metadata 3 all controller=4");
+	assert_int_equal(question.cl->metadata_from, 3);
+}
+
 static void a_cache_with_one_lower_and_one_higher_epoch_shows_its_fault(void **unused)
 {
 	model_set_mode(fx->md, MODE_BROKERS);
@@ -711,6 +722,7 @@ UNIT_MAIN()
 		TEST(one_cache_alone_only_shows_that_its_controller_is_silent),
 		TEST(an_older_cache_brings_no_broker_back_for_a_minute),
 		TEST(an_older_cache_undoes_no_deletion_or_creation_unless_it_shows_a_fault),
+		TEST(a_fault_of_a_recreated_topic_is_not_taken_for_an_older_cache),
 		TEST(a_cache_with_one_lower_and_one_higher_epoch_shows_its_fault),
 		TEST(new_brokers_with_old_leaders_prove_nothing),
 		TEST(one_of_three_replicas_can_stop_and_two_never),
