@@ -44,13 +44,16 @@ CLEANFILES = commit.h $(EXTRA_PROGRAMS) $(EXTRA_LIBRARIES)
 # ---- the recording of `kafops demo`, and the pictures -----------------------
 nodist_libapp_a_SOURCES = demo_trace.c
 CLEANFILES += demo_trace.c
-demo_trace.c: src/app/demo.trace
-	@{ printf '#include "app/demo.h"\nconst char demo_trace[] =\n' && \
-		sed 's/[\\"?]/\\&/g; s/.*/"&\\n"/' $(srcdir)/src/app/demo.trace && echo ';'; } >$@.new
+demo_traces = src/app/demo/shop.trace
+demo_trace.c: $(demo_traces)
+	@for trace in $(demo_traces); do \
+		echo "const char demo_trace_$$(basename $$trace .trace)[] =" && \
+		sed 's/[\\"?]/\\&/g; s/.*/"&\\n"/' $(srcdir)/$$trace && echo ';' || exit; \
+	done >$@.new
 	@mv $@.new $@
 # The newest Kafka with ZooKeeper also reports the size of its disks.
 update-demo:
-	$(srcdir)/scripts/demo --kafka 3.9.1 --record $(srcdir)/src/app/demo.trace
+	$(srcdir)/scripts/demo --kafka 3.9.1 --record $(srcdir)/src/app/demo/shop.trace
 	$(MAKE) $(AM_MAKEFLAGS) update-pictures
 update-pictures: kafops$(EXEEXT)
 	KAFOPS=$(abs_builddir)/kafops $(srcdir)/scripts/pictures $(srcdir)/pictures
@@ -59,7 +62,7 @@ update-tutorial:
 .PHONY: update-demo update-pictures update-tutorial
 
 # ---- packages ---------------------------------------------------------------
-EXTRA_DIST = README README.md CONTRIBUTING.md pictures LICENSE src/app/demo.trace src/core/deletion/rules.md \
+EXTRA_DIST = README README.md CONTRIBUTING.md pictures LICENSE $(demo_traces) src/core/deletion/rules.md \
 	src/core/cluster/rules.md scripts .ci/run .clang-format .clang-tidy .python-version
 # A tarball has no git history, so the commit is in a file there.
 # The tarball also gets all of tests/, without what a build in the source folder leaves there.
@@ -159,7 +162,7 @@ completion/kafops.fish: man/completion$(EXEEXT)
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = NEWS doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
 	doc/connecting.md doc/everyday.md doc/groups.md doc/harm.md doc/install.md doc/monitoring.md doc/production.md doc/rescue.md doc/disks.md doc/runs.md doc/speed.md doc/without-zookeeper.md \
-	doc/brokers.md doc/events.md doc/stuck-moves.md doc/topics.md \
+	doc/brokers.md doc/clusters.md doc/events.md doc/stuck-moves.md doc/topics.md \
 	doc/tutorial.md doc/tutorial-deletion.svg doc/tutorial-fault.svg doc/tutorial-plan.svg
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c

@@ -6,6 +6,7 @@
 #   kafops status --cluster prod-eu --sample 30s --output prometheus >kafops.tmp
 #   mv kafops.tmp kafops.prom
 #
+# For all your profiles, write --all-clusters instead of --cluster prod-eu. The rules stay the same.
 # Without --sample, kafops can't tell when a disk will be full.
 # In ZooKeeper mode without --zookeeper, keep the job's state folder (XDG_STATE_HOME) between the calls.
 # If your scrape job sets a label `cluster` too, give it `honor_labels: true`. Otherwise Prometheus

@@ -8,6 +8,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "app/clusters/switching.h"
 #include "app/exit.h"
 #include "app/libraries.h"
 #include "app/options.h"
@@ -55,7 +56,7 @@ static bool check_console(const struct options *opt, const struct reach *reach, 
 	bool has_brokers = reach != NULL ? reach_bootstrap(reach)->n > 0 : opt->bootstrap_server != NULL || opt->command_config != NULL;
 	char profiles[ERR_TEXT_MAX];
 
-	if (opt->command != NULL)
+	if (opt->command != NULL || opt->has_several)
 		return true;
 	if (opt->from == FROM_ZOOKEEPER && !opt->has_zookeeper)
 		return err_set(err, ERR_USAGE, "--from zookeeper needs --zookeeper zk1:2181,zk2:2181/kafka");
@@ -118,7 +119,27 @@ static void drive_detached(const struct launch *launch, void *ctx)
 	rdk_exit(status);
 }
 
-static int run_console(const struct options *opt, struct reach *reach)
+static int run_watcher(const struct options *opt, struct reach *reach)
+{
+	struct session_ask ask = ask_of_console(opt, reach);
+	struct options of_console = *opt;
+	struct err err = { 0 };
+	struct session *ss = NULL;
+	int status;
+
+	of_console.command = NULL;
+	ask.watch = ask.fills_configs = true;
+	if (opt->is_demo || check_console(&of_console, reach, &err))
+		ss = session_new(opt, reach, ask, &err);
+	if (ss == NULL)
+		return batch_give_up(opt, err.text, EXIT_FAILED);
+	exit_unblock();
+	status = batch_watch_cluster(opt, ss);
+	session_free(&ss);
+	return status;
+}
+
+static int run_console(const struct options *opt, struct reach *reach, struct destination *to)
 {
 	struct session *ss;
 	struct err err = { 0 };
@@ -136,13 +157,13 @@ static int run_console(const struct options *opt, struct reach *reach)
 		return EXIT_FAILED;
 	}
 	exit_unblock();
-	status = ui_run(ss, opt);
+	status = ui_run(ss, opt, to);
 	session_free(&ss);
 	return status;
 }
 
 /* The console and the commands, with all that is needed to reach the cluster. `info` shows settings that can't be used, too. */
-static int run_live(const struct options *opt)
+static int run_live(const struct options *opt, struct destination *to)
 {
 	struct reach *reach;
 	const struct err *why;
@@ -151,7 +172,9 @@ static int run_live(const struct options *opt)
 	if (opt->command_config != NULL || opt->zk_auth != NULL || opt->zk_tls_config_file != NULL)
 		exit_forbid_core();
 	exit_unblock(); /* a file may be a pipe that nobody writes to */
+	profile_child_begin_reading(opt);
 	reach = reach_new(opt, clock_wall());
+	profile_child_end_reading(opt);
 	exit_block();
 	why = reach_error(reach);
 	bool drives_runs = str_same(opt->command, "reassign") && opt->execute;
@@ -167,14 +190,114 @@ static int run_live(const struct options *opt)
 	} else if (why != NULL && (opt->command == NULL || !batch_does_without_reach(opt->command))) {
 		log_put(LOG_ERROR, "reach", "%s", why->text);
 		status = batch_give_up(opt, why->text, why->code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED);
+	} else if (opt->role == ROLE_WATCHER) {
+		status = run_watcher(opt, reach);
 	} else if (opt->command != NULL) {
 		status = batch_run(opt, reach);
 	} else {
-		status = run_console(opt, reach);
+		status = run_console(opt, reach, to);
 	}
 	launcher_close();
 	reach_free(&reach);
 	return status;
+}
+
+static bool open_log(const struct options *opt, struct err *err)
+{
+	return opt->log_file == NULL || log_open(opt->log_file, opt->verbose ? LOG_DEBUG : LOG_INFO, err);
+}
+
+static int run_one_cluster(const struct options *opt, struct destination *to)
+{
+	if (opt->replay_file == NULL)
+		return run_live(opt, to);
+	return opt->role == ROLE_WATCHER ? run_watcher(opt, NULL) : run_console(opt, NULL, to);
+}
+
+static int run_in_child(const struct options *opt)
+{
+	struct destination to = { .kind = TO_SHELL };
+	struct err err = { 0 };
+	int status;
+
+	if (!open_log(opt, &err))
+		return batch_give_up(opt, err.text, EXIT_FAILED);
+	status = run_one_cluster(opt, &to);
+	if (opt->role == ROLE_CONSOLE)
+		switching_leave(&to);
+	return status;
+}
+
+/* Goes from console to console, until the user leaves them. */
+static int visit_clusters(const struct options *opt, struct watchers *watchers, struct destination *to)
+{
+	struct options of_list = *opt;
+	struct err err = { 0 };
+	int status = EXIT_USAGE;
+	bool has_list = false;
+
+	/* The list has no cluster, whatever the first console had. */
+	of_list.replay_file = of_list.record_file = NULL;
+	of_list.policy = (struct policy){ 0 };
+	struct session *ss = session_new(&of_list, NULL, (struct session_ask){ 0 }, &err);
+	if (ss == NULL)
+		return batch_give_up(opt, err.text, EXIT_FAILED);
+	struct ui *list = ui_list_new(ss, &of_list, watchers);
+
+	exit_unblock();
+	while (list != NULL && (to->kind == TO_LIST || to->kind == TO_CLUSTER)) {
+		has_list |= to->kind == TO_LIST;
+		if (to->kind == TO_LIST)
+			status = ui_list_show(list, to);
+		else
+			status = switching_visit(opt, run_in_child, watchers, has_list, to);
+	}
+	ui_list_free(&list);
+	session_free(&ss);
+	return status;
+}
+
+static int run_several_clusters(const struct options *opt, struct destination *to)
+{
+	struct arena *ar = arena_new(0);
+	struct watchers *watchers = NULL;
+	struct profiles profiles;
+	struct err err = { 0 };
+
+	if (profiles_choose(opt, &profiles, ar, &err))
+		watchers = watchers_new(opt, &profiles, run_in_child, &err);
+	int status = watchers != NULL ? visit_clusters(opt, watchers, to) : batch_give_up(opt, err.text, EXIT_USAGE);
+
+	watchers_free(&watchers);
+	arena_free(&ar);
+	return status;
+}
+
+static int run(struct options *opt)
+{
+	struct destination to = switching_take_destination();
+	struct err err = { 0 };
+	int status;
+
+	if (opt->has_several && opt->command != NULL)
+		return batch_status_of_several(opt, run_in_child);
+	if (opt->has_several)
+		to.kind = TO_LIST;
+	if (to.kind != TO_SHELL && opt->command == NULL) {
+		status = run_several_clusters(opt, &to);
+		if (to.kind != TO_DEMO)
+			return status;
+		options_choose_demo(opt);
+	}
+	to.kind = TO_SHELL;
+	status = run_one_cluster(opt, &to);
+	if (to.kind == TO_SHELL)
+		return status;
+	if (opt->is_demo) /* it has had no connection and no login */
+		return run_several_clusters(opt, &to);
+	child_kill();
+	switching_restart(opt, &to, &err);
+	return batch_give_up(opt, err.text, EXIT_FAILED);
 }
 
 /*
@@ -223,9 +346,9 @@ int main(int argc, char **argv)
 			usage_print(stdout, opt.command);
 		return end_of_text();
 	}
-	if (opt.log_file != NULL && !log_open(opt.log_file, opt.verbose ? LOG_DEBUG : LOG_INFO, &err))
+	if (!open_log(&opt, &err))
 		return batch_give_up(&opt, err.text, EXIT_FAILED);
-	status = opt.replay_file != NULL ? run_console(&opt, NULL) : run_live(&opt);
+	status = run(&opt);
 	log_close();
 	child_kill();
 	/* What the options hold stays: a thread that could not be ended may still read it. */

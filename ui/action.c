@@ -2,6 +2,7 @@
 /* Binds each row of the key table to its functions, and checks the obstacles of its flags. */
 #include "ui/action.h"
 
+#include "ui/clusters/cluster_keys.h"
 #include "ui/duties/duty_keys.h"
 #include "ui/menu.h"
 #include "ui/plan/planner.h"
@@ -9,6 +10,7 @@
 #include "ui/shared_keys.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/term.h"
+#include "view/clusters/cluster_views.h"
 #include "view/duties/duty_views.h"
 #include "view/events/event_views.h"
 #include "view/overview/overview_views.h"
@@ -74,6 +76,20 @@ static bool is_in_menu(const struct console *co)
 	return co->pr.kind == PROMPT_MENU || co->world.facts.form->choice.kind != CHOICE_CLOSED;
 }
 
+static bool has_unknown_cluster(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	struct item it;
+
+	return view_item(sc->view, screen_key(sc), &it) &&
+		cluster_row_rank(it.of) == CLUSTER_UNKNOWN && !co->opt->is_demo;
+}
+
+static bool has_unseen_demo_list(const struct console *co)
+{
+	return co->opt->is_demo && !switching_returns_to_list();
+}
+
 static const char *matrix_label(const struct console *co)
 {
 	return screens_top(&co->st)->type == &plan_matrix ? "list" : "matrix";
@@ -93,7 +109,7 @@ static const char *escape_label(const struct console *co)
 static const char *back_label(const struct console *co)
 {
 	if (!screens_can_pop(&co->st))
-		return "quit";
+		return switching_returns_to_list() ? "clusters" : "quit";
 	return console_is_confirming(co) ? NULL : "back";
 }
 
@@ -176,6 +192,8 @@ const char *action_obstacle(const struct console *co, enum action a)
 {
 	const char *obstacle = flag_obstacle(co, flags_here(co, a));
 
+	if (console_lacks_cluster_for(co, a))
+		obstacle = "Open a cluster first.";
 	if (!obstacle && rows[a].change)
 		obstacle = console_command_obstacle(co, rows[a].change);
 	if (!obstacle && rows[a].obstacle)

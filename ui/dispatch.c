@@ -12,6 +12,7 @@
 #include "core/cluster/cluster.h"
 #include "core/configs/configs.h"
 #include "ui/action.h"
+#include "ui/clusters/cluster_keys.h"
 #include "ui/duties/duty_keys.h"
 #include "ui/menu.h"
 #include "ui/plan/planner.h"
@@ -21,6 +22,7 @@
 #include "ui/views/panes.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
+#include "view/clusters/cluster_views.h"
 
 enum { CONSOLE_WHEEL_ROWS = 3 };
 
@@ -145,8 +147,10 @@ static void console_candidates(void *ctx, prompt_take_fn *take, void *take_ctx)
 	if (co->pr.kind != PROMPT_COMMAND)
 		return;
 	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++)
-		if ((keymap_row(a)->where & console_where(co)) && *keymap_row(a)->name)
+		if ((keymap_row(a)->where & console_where(co)) && *keymap_row(a)->name && !console_lacks_cluster_for(co, a))
 			take(take_ctx, keymap_row(a)->name);
+	if (str_starts(co->pr.le.text, "cluster "))
+		cluster_keys_complete(co, take, take_ctx);
 	if (str_starts(co->pr.le.text, "sort ") && (console_where(co) & IN_LISTS))
 		console_candidates_sort(co, take, take_ctx);
 	if (!str_starts(co->pr.le.text, "topic "))
@@ -304,15 +308,13 @@ void console_key(struct console *co, const struct term_event *ev)
 
 /* ---- all ------------------------------------------------------------------------------ */
 
-void console_init(struct console *co, struct session *ss, const struct options *opt, const struct tab *first)
+static void console_init_parts(struct console *co, struct session *ss, const struct options *opt, unsigned parts)
 {
-	char note[CONSOLE_MESSAGE_MAX];
-
 	*co = (struct console){ .ss = ss, .opt = opt, .dirty = true };
 	model_allow_grace(session_model(ss));
 	co->ar = arena_new(0);
 	co->key_ar = arena_new(0);
-	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS | WORLD_DUTIES);
+	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | parts);
 	co->st.hides_panes = opt->no_panes;
 	co->st.world = &co->world.facts;
 	co->world.facts.marks = co->marks = choice_new();
@@ -320,6 +322,21 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	co->world.facts.guide = &co->guide;
 	planner_init(co);
 	runs_init(co);
+}
+
+/* It reads no journal, because that takes a thread, and its process must be able to fork. */
+void console_init_list(struct console *co, struct session *ss, const struct options *opt, struct watchers *watchers)
+{
+	console_init_parts(co, ss, opt, 0);
+	world_add_watchers(&co->world, watchers);
+	console_open(co, co->world.facts.clusters->n > 0 ? &cluster_list : &welcome_page, NULL);
+}
+
+void console_init(struct console *co, struct session *ss, const struct options *opt, const struct tab *first)
+{
+	char note[CONSOLE_MESSAGE_MAX];
+
+	console_init_parts(co, ss, opt, WORLD_EVENTS | WORLD_DUTIES);
 	console_open(co, first->type, NULL);
 	if (options_note(opt, 0, note, sizeof(note)))
 		console_say(co, true, "%s", note);

@@ -8,6 +8,9 @@
 /* `first` is the view to begin with. */
 void console_init(struct console *co, struct session *ss, const struct options *opt,
 	const struct tab *first);
+/* The list of clusters, or the first start if there is none. `ss` connects to nothing. */
+void console_init_list(struct console *co, struct session *ss, const struct options *opt,
+	struct watchers *watchers);
 void console_fini(struct console *co);
 void console_key(struct console *co, const struct term_event *ev);
 /* Brings the screen up to date, after an update of the world. */

@@ -23,6 +23,19 @@
 /* What is left beside a note for what is typed. */
 enum { FRAME_ANSWER_COLUMNS = 12, FRAME_CURSOR_COLUMNS = 3, FRAME_CHOICE_MAX = 4 };
 
+/* The list of clusters has no tabs. */
+static struct layout frame_layout(const struct console *co)
+{
+	struct layout lo = layout_frame(co->width, co->height);
+
+	if (console_lists_clusters(co) && !lo.too_small) {
+		lo.title--;
+		lo.content--;
+		lo.content_height++;
+	}
+	return lo;
+}
+
 static void frame_clear(const struct layout *lo, int y, int lines)
 {
 	for (int i = 0; i < lines; i++)
@@ -85,7 +98,7 @@ static void frame_content(struct console *co, const struct layout *lo)
 	pane_paint_all(&co->st, co->ar);
 	console_form_follow(co);
 	console_form_paint(co);
-	if (!screens_main(&co->st)->type->is_text)
+	if (!screens_main(&co->st)->type->is_text && !console_lists_clusters(co))
 		frame_connecting(co, lo);
 	if (frame_banner(co, banner)) {
 		frame_clear(lo, lo->title, 1);
@@ -273,7 +286,7 @@ static void frame_too_small(const struct layout *lo)
 
 static bool frame_place_panes(struct console *co)
 {
-	struct layout lo = layout_frame(co->width, co->height);
+	struct layout lo = frame_layout(co);
 	char banner[STATUS_TEXT_MAX];
 
 	if (lo.too_small)
@@ -300,7 +313,7 @@ void frame_arrange(struct console *co)
 
 void frame_paint(struct console *co)
 {
-	struct layout lo = layout_frame(co->width, co->height);
+	struct layout lo = frame_layout(co);
 
 	canvas_begin();
 	if (lo.too_small) {

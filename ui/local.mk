@@ -3,6 +3,8 @@
 libui_a_SOURCES = \
 	ui/action.c \
 	ui/action.h \
+	ui/clusters/cluster_keys.c \
+	ui/clusters/cluster_keys.h \
 	ui/console/console.h \
 	ui/console/console_change.c \
 	ui/console/console_command.c \

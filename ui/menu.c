@@ -81,7 +81,7 @@ static bool is_listed(const struct console *co, const struct action_row *row)
 
 	if (!(row->where & console_where(co)) || !*row->label || is_open_view)
 		return false;
-	if (is_hidden_by_replay(co, row))
+	if (is_hidden_by_replay(co, row) || console_lacks_cluster_for(co, row->id))
 		return false;
 	return co->pr.le.text[0] || !is_tab(row->id);
 }

@@ -2,6 +2,7 @@
 /* Passes Enter, Esc, q, /, Left, Right and Tab to the folder that owns the page. */
 #include "ui/shared_keys.h"
 
+#include "ui/clusters/cluster_keys.h"
 #include "ui/duties/duty_keys.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
@@ -21,6 +22,8 @@ void shared_open(struct console *co)
 {
 	if (console_where(co) & IN_DUTIES)
 		duty_keys_begin(co);
+	else if (console_where(co) & IN_CLUSTERS)
+		cluster_keys_open(co, arena_strdup(co->key_ar, screen_key(screens_top(&co->st))));
 	else
 		console_enter(co);
 }
@@ -46,29 +49,7 @@ void shared_back(struct console *co)
 	if (console_is_confirming(co))
 		console_change_leave(co);
 	else if (!screens_pop(&co->st, session_now(co->ss)))
-		shared_quit(co);
-}
-
-/* Only this process can record the outcome of a pending request, so the first attempt warns. */
-void shared_quit(struct console *co)
-{
-	uint64_t out = change_running(co->world.op.change);
-	char id[RECORD_ID_MAX];
-
-	if (out == co->quit_told || out == 0) {
-		if (planner_may_drop(co))
-			runs_quit(co);
-		return;
-	}
-	co->quit_told = out;
-	if (change_awaits_quota(co->world.op.change))
-		console_say(co, true,
-			"A change waits for a quota. Press q again to quit without sending the "
-			"rest.");
-	else
-		console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.",
-			co->world.op.change->cm->ops->name, record_id_text(id, out));
-	co->until_answer = out;
+		cluster_keys_leave(co, switching_returns_to_list() ? TO_LIST : TO_SHELL);
 }
 
 void shared_filter(struct console *co, const char *typed)

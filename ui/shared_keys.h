@@ -8,7 +8,6 @@
 void shared_open(struct console *co);
 void shared_escape(struct console *co);
 void shared_back(struct console *co);
-void shared_quit(struct console *co);
 void shared_filter(struct console *co, const char *typed);
 void shared_shift(struct console *co, int columns);
 void shared_toggle_command(struct console *co);

@@ -11,11 +11,14 @@
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/layout.h"
+#include "view/clusters/cluster_views.h"
 
 enum { USUAL_WIDTH = 80 };
 
 enum piece_id {
 	VERDICT,
+	RISKS, /* these two count rows of the list of clusters */
+	UNKNOWNS,
 	CLUSTER,
 	SERVER,
 	BROKERS,
@@ -57,11 +60,7 @@ static unsigned verdict_style(const struct health_report *report)
 		return STYLE_BADGE_GOOD;
 	if (report->headline == HEADLINE_UNKNOWN)
 		return STYLE_BADGE_UNKNOWN;
-	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++)
-		if (report->of[kind].is_critical ||
-			(report->of[kind].count > 0 && health_kind_level(kind) == HEALTH_CRITICAL))
-			return STYLE_BADGE_WRONG;
-	return STYLE_BADGE_DEGRADED;
+	return health_is_critical(report) ? STYLE_BADGE_WRONG : STYLE_BADGE_DEGRADED;
 }
 
 /* The inputs that cost a pass over the topics don't change the headline, so they are left out. */
@@ -101,7 +100,6 @@ static void describe_cluster(const struct console *co, struct top_piece pieces[P
 static void describe_time(const struct console *co, struct top_piece pieces[PIECES])
 {
 	const struct cluster *cl = session_cluster(co->ss);
-	const struct screen *sc = screens_top(&co->st);
 	struct replay_info replay = session_replay(co->ss);
 	struct top_piece *note = &pieces[NOTE], *connection = &pieces[CONNECTION];
 	mono_ms now = session_mono(co->ss);
@@ -117,6 +115,13 @@ static void describe_time(const struct console *co, struct top_piece pieces[PIEC
 		status_dirs_age(cl, now, note->full, note->brief);
 		note->style = STYLE_DIM;
 	}
+}
+
+static void describe_clock(const struct console *co, struct top_piece pieces[PIECES])
+{
+	const struct screen *sc = screens_top(&co->st);
+	struct top_piece *note = &pieces[NOTE];
+
 	if (sc->frozen) {
 		set_piece(note, STYLE_WRONG,
 			arena_printf(
@@ -124,6 +129,45 @@ static void describe_time(const struct console *co, struct top_piece pieces[PIEC
 		str_printf(note->brief, sizeof(note->brief), "PAUSED");
 	}
 	set_piece(&pieces[CLOCK], STYLE_NORMAL, UNITS_CLOCK(session_now(co->ss)));
+}
+
+static void set_total(struct top_piece *piece, unsigned style, size_t n, const char *word)
+{
+	const char *padding = style >= STYLE_BADGE_GOOD ? " " : "";
+
+	piece->style = style;
+	if (n > 0)
+		str_printf(
+			piece->full, sizeof(piece->full), "%s%zu %s%s", padding, n, word, padding);
+}
+
+/* The filter hides no cluster here. */
+static void describe_clusters(const struct console *co, struct top_piece pieces[PIECES])
+{
+	const struct cluster_rows *rows = co->world.facts.clusters;
+	size_t n[CLUSTER_UNWATCHED + 1] = { 0 };
+	unsigned of_risks = STYLE_BADGE_DEGRADED;
+
+	for (size_t i = 0; i < rows->n; i++) {
+		n[cluster_row_rank(&rows->v[i])]++;
+		if (cluster_row_rank(&rows->v[i]) == CLUSTER_AT_RISK &&
+			rows->v[i].summary.is_critical)
+			of_risks = STYLE_BADGE_WRONG;
+	}
+	set_total(&pieces[VERDICT],
+		n[CLUSTER_CRITICAL] > 0 ? STYLE_BADGE_WRONG : STYLE_BADGE_DEGRADED,
+		n[CLUSTER_CRITICAL] + n[CLUSTER_UNHEALTHY], "UNHEALTHY");
+	set_total(&pieces[RISKS], of_risks, n[CLUSTER_AT_RISK], "AT RISK");
+	set_total(&pieces[UNKNOWNS], STYLE_BADGE_UNKNOWN, n[CLUSTER_UNKNOWN], "UNKNOWN");
+	if (n[CLUSTER_HEALTHY] + n[CLUSTER_UNWATCHED] == rows->n)
+		set_total(&pieces[VERDICT], STYLE_BADGE_GOOD, n[CLUSTER_HEALTHY], "HEALTHY");
+	else
+		set_total(&pieces[BROKERS], STYLE_GOOD, n[CLUSTER_HEALTHY], "healthy");
+	set_total(&pieces[TRAFFIC], STYLE_DIM, n[CLUSTER_UNWATCHED], "not watched");
+	if (rows->n == 0)
+		set_piece(&pieces[CLUSTER], STYLE_STRONG, " kafops");
+	if (co->opt->is_demo)
+		set_piece(&pieces[CONNECTION], STYLE_STRONG, "REPLAY");
 }
 
 static void describe_mode(const struct console *co, struct top_piece *piece)
@@ -168,7 +212,9 @@ static struct layout_piece steps_of(enum piece_id id)
 		[BROKERS] = { .brief_at = 8, .drop_at = 11 },
 		[CLUSTER] = { .brief_at = 9 },
 		[CLOCK] = { .drop_at = 10 },
-		[VERDICT] = { .drop_at = 12 },
+		[UNKNOWNS] = { .drop_at = 12 },
+		[RISKS] = { .drop_at = 13 },
+		[VERDICT] = { .drop_at = 14 },
 	};
 
 	return steps[id];
@@ -181,7 +227,7 @@ static void paint_pieces(const struct top_piece pieces[PIECES], const struct lay
 	size_t n = 0;
 
 	for (enum piece_id id = 0; id < PIECES; id++) {
-		int padding = lo->width >= USUAL_WIDTH && id != VERDICT;
+		int padding = lo->width >= USUAL_WIDTH && id > UNKNOWNS;
 
 		if (!pieces[id].full[0])
 			continue;
@@ -206,11 +252,18 @@ void top_lines_paint(struct console *co, const struct layout *lo)
 	struct top_piece pieces[PIECES] = { 0 }, *note = &pieces[NOTE];
 	int room = lo->width;
 
+	describe_mode(co, &pieces[MODE]);
+	if (console_lists_clusters(co)) {
+		describe_clusters(co, pieces);
+		describe_clock(co, pieces);
+		paint_pieces(pieces, lo);
+		return;
+	}
 	describe_verdict(co, &pieces[VERDICT]);
 	describe_cluster(co, pieces);
 	describe_run(co, &pieces[RUN]);
 	describe_time(co, pieces);
-	describe_mode(co, &pieces[MODE]);
+	describe_clock(co, pieces);
 	if (lo->width < USUAL_WIDTH && note->full[0]) {
 		room -= canvas_put_right(0, lo->views, lo->width, note->style, note->brief) + 1;
 		note->full[0] = '\0';

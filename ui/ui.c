@@ -12,6 +12,7 @@
 #include <signal.h>
 #include <stdio.h>
 
+#include "app/demo.h"
 #include "app/exit.h"
 #include "app/world/loop.h"
 #include "base/err.h"
@@ -174,7 +175,10 @@ static void ui_frame(struct console *co, const struct changes *ch, bool is_seen)
 	frame_arrange(co);
 	frame_paint(co);
 	co->is_shown = co->pr.kind == PROMPT_NONE; /* a prompt takes its line */
-	console_want(co);
+	if (console_lists_clusters(co))
+		watchers_begin(co->world.watchers); /* only now, so that they don't delay the first screen */
+	else
+		console_want(co);
 	co->dirty = false;
 }
 
@@ -216,7 +220,7 @@ static void ui_count_output(struct ui *ui, mono_ms real)
 		ui->line_free = real;
 	if (ui->co.st.is_scrolling)
 		ui->line_free.ms += bytes / UI_HELD_BYTES_PER_MS;
-	else if (!ui->is_keyed && cluster_was_read(session_cluster(ui->co.ss)))
+	else if (!ui->is_keyed && (cluster_was_read(session_cluster(ui->co.ss)) || console_lists_clusters(&ui->co)))
 		ui->line_free.ms += bytes / UI_BYTES_PER_MS;
 }
 
@@ -272,7 +276,7 @@ static bool ui_is_seeking(const struct ui *ui)
 /* A large journal is read in the background, so a later frame shows what it has. */
 static bool ui_awaits_journal(const struct console *co)
 {
-	return co->awaits_journal || co->world.facts.duties->is_loading;
+	return co->awaits_journal || (co->world.facts.duties && co->world.facts.duties->is_loading);
 }
 
 static void ui_send(struct ui *ui)
@@ -345,37 +349,107 @@ static void ui_say_unanswered(const struct console *co)
 			co->world.op.change->cm->ops->name, record_id_text(id, co->world.op.change->id), co->world.op.change->cm->ops->view);
 }
 
-int ui_run(struct session *ss, const struct options *opt)
+/* NULL: --view names none, and the user has been told. */
+static const struct tab *ui_first_view(const struct options *opt)
 {
-	struct ui ui = { .tick = -1 };
 	const struct tab *first = tab_named(opt->view ? opt->view : "overview");
+
+	if (!first)
+		ui_say_no_view(opt);
+	return first;
+}
+
+static bool ui_take_terminal(const struct options *opt)
+{
 	struct err err = { 0 };
+
+	if (term_up(opt, &err))
+		return true;
+	fprintf(stderr, "kafops: %s\n", err.text);
+	return false;
+}
+
+/* Runs until a key or a signal ends the console. Returns the signal, or 0. */
+static int ui_serve(struct ui *ui, struct destination *to)
+{
+	struct console *co = &ui->co;
 	int sig;
 
-	if (!first) {
-		ui_say_no_view(opt);
-		return EXIT_USAGE;
-	}
-	if (!term_up(opt, &err)) {
-		fprintf(stderr, "kafops: %s\n", err.text);
-		return EXIT_USAGE;
-	}
-	console_init(&ui.co, ss, opt, first);
-	if (opt->is_demo && !session_replay(ss).paused)
-		console_say(&ui.co, false, "A recording: two brokers have just stopped. Press 4 for the blocked deletion.");
-	if (term_note(ui.co.ar))
-		console_say(&ui.co, ui.co.message[0] && ui.co.is_bad, "%s %s", term_note(ui.co.ar), arena_strdup(ui.co.ar, ui.co.message));
-	ui_loop(&ui);
-	sig = ui.loop.signal;
+	if (term_note(co->ar))
+		console_say(co, co->message[0] && co->is_bad, "%s %s", term_note(co->ar), arena_strdup(co->ar, co->message));
+	ui_loop(ui);
+	sig = ui->loop.signal;
 	if (!sig && term_is_lost())
 		sig = SIGHUP;
+	*to = sig ? (struct destination){ .kind = TO_SHELL } : co->destination;
+	return sig;
+}
+
+static void ui_say_next_step(const struct options *opt, const struct destination *to, int sig)
+{
+	if (opt->is_demo && to->kind == TO_SHELL && (!sig || sig == SIGINT))
+		fprintf(stderr, "Next, try your own cluster. This is read-only:\n  kafops --bootstrap-server HOST:9092\n");
+}
+
+int ui_run(struct session *ss, const struct options *opt, struct destination *to)
+{
+	struct ui ui = { .tick = -1 };
+	const struct tab *first = ui_first_view(opt);
+	int sig;
+
+	if (!first || !ui_take_terminal(opt))
+		return EXIT_USAGE;
+	console_init(&ui.co, ss, opt, first);
+	if (opt->is_demo && opt->demo == &demo_clusters[0] && !session_replay(ss).paused)
+		console_say(&ui.co, false, "A recording: two brokers have just stopped. Press 4 for the blocked deletion.");
+	sig = ui_serve(&ui, to);
 	runs_leave(&ui.co, sig == SIGINT);
 	term_down();
 	ui_say_unanswered(&ui.co);
 	runs_report_unfinished(&ui.co);
 	planner_report_unsaved(&ui.co);
-	if (opt->is_demo && (!sig || sig == SIGINT))
-		fprintf(stderr, "Next, try your own cluster. This is read-only:\n  kafops --bootstrap-server HOST:9092\n");
+	ui_say_next_step(opt, to, sig);
 	console_fini(&ui.co);
 	return sig ? exit_status_of_signal(sig) : EXIT_DONE;
+}
+
+struct ui *ui_list_new(struct session *ss, const struct options *opt, struct watchers *watchers)
+{
+	struct ui *ui;
+
+	if (!ui_first_view(opt))
+		return NULL;
+	ui = mem_zalloc(sizeof(*ui));
+	console_init_list(&ui->co, ss, opt, watchers);
+	return ui;
+}
+
+int ui_list_show(struct ui *ui, struct destination *to)
+{
+	struct console *co = &ui->co;
+	int sig;
+
+	if (!ui_take_terminal(co->opt)) {
+		to->kind = TO_SHELL;
+		return EXIT_USAGE;
+	}
+	/* The rows have changed while another console had the terminal. */
+	co->world.facts.versions.clusters++;
+	co->quit = false;
+	co->dirty = true;
+	ui->wait = 0;
+	ui->painted = (mono_ms){ 0 };
+	if (to->message[0])
+		console_say(co, to->has_failed, "%s", to->message);
+	sig = ui_serve(ui, to);
+	term_down();
+	ui_say_next_step(co->opt, to, sig);
+	return sig ? exit_status_of_signal(sig) : EXIT_DONE;
+}
+
+void ui_list_free(struct ui **pp)
+{
+	if (*pp)
+		console_fini(&(*pp)->co);
+	mem_free(pp);
 }

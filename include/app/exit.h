@@ -30,6 +30,14 @@ int exit_fd(void);                 /* readable when a signal has come */
 int exit_signal(void);             /* the first signal that asked for the end, 0 when none; drains the descriptor */
 bool exit_take_continue(void);     /* SIGCONT came since the last call: the terminal must be set up again */
 
+/* For a parent of profile_child.h. */
+long exit_fork(void);              /* as fork; the child begins with its signals blocked */
+void exit_forget_parent(void);     /* in the child, before its own exit_init */
+void exit_wake_for_children(void); /* exit_fd also wakes when a child stops or ends */
+bool exit_take_child_news(void);   /* that has happened since the last call */
+/* Gives exit_signal to a child. It doesn't count as a second signal if the child has got it too. */
+void exit_pass_on(long child);
+
 /* What puts the terminal back. `emergency` is called from a signal handler: async-signal-safe calls only. NULL takes it away. */
 void exit_on_restore(void (*emergency)(void));
 

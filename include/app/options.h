@@ -12,6 +12,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "base/strset.h"
 #include "base/units.h"
 #include "core/cluster/traffic_answer.h"
 #include "core/health/thresholds.h"
@@ -36,11 +37,18 @@ enum from { FROM_BOTH, FROM_ZOOKEEPER, FROM_BROKERS };
 enum output { OUTPUT_TABLE, OUTPUT_TSV, OUTPUT_JSON, OUTPUT_PLAN, OUTPUT_NAGIOS, OUTPUT_PROMETHEUS };
 enum until { UNTIL_HEALTHY, UNTIL_DELETED, UNTIL_MOVED, UNTIL_CAUGHT_UP };
 enum color_mode { COLOR_AUTO, COLOR_ALWAYS, COLOR_NEVER };
+/* All but the first are children, which app/clusters/profile_child.h describes. */
+enum process_role { ROLE_ALONE, ROLE_CONSOLE, ROLE_WATCHER, ROLE_STATUS };
 
 struct options {
+	int argc;                     /* the command line, as it was given */
+	char **argv;
+	enum process_role role;
+	const bool *ignored;          /* while it is parsed again: by option id, what only the profile may set */
 	const char *command;          /* NULL: the console */
 	const char *replay_file;      /* kafops replay FILE; for the demo, only a name */
-	bool is_demo;                 /* the replay of the built-in recording */
+	bool is_demo;                 /* the replay of a built-in recording, */
+	const struct demo_cluster *demo; /* which is this one */
 	const char *subject, *parameter; /* of a change, as `name` and `parameter` of struct command_subject; NULL: not given */
 	bool has_zookeeper;
 	char zookeeper[1024];         /* as given */
@@ -61,6 +69,9 @@ struct options {
 	bool verbose;
 	/* what may be done, and where */
 	const char *cluster;          /* the profile's name, NULL: none */
+	bool all_clusters;
+	bool has_several;             /* the list of clusters, or their status. No profile is read */
+	struct strset cluster_names;  /* of --cluster a,b; else empty */
 	const char *config_file;      /* --config, NULL: where it is looked for by itself */
 	bool operate, read_only;      /* as asked for on the command line; policy.operate is what holds */
 	struct config config;         /* the profile; empty without one */
@@ -139,6 +150,11 @@ enum options_origin { BY_OPTION = 0, BY_VARIABLE, BY_FILE };
  * On failure there is nothing to release, and `command` and `output` are a guess for the error message. */
 bool options_parse(int argc, char **argv, struct options *out, struct err *err) __attribute__((warn_unused_result));
 void options_fini(struct options *opt);
+/* For the process of one profile. It gets no option that was meant for another cluster. `out` may borrow from `parent`. */
+bool options_for_profile(const struct options *parent, const char *profile, enum process_role role, struct options *out, struct err *err)
+	__attribute__((warn_unused_result));
+/* Turns the options of a console into those of `kafops demo`. */
+void options_choose_demo(struct options *opt);
 /* "; or --cluster NAME: there is prod-eu and test" for who named no cluster; "" when there is no file of profiles. */
 void options_profiles_text(const struct options *opt, char *out, size_t size);
 /* The i-th thing about profile and environment that the operator should know, a sentence; false behind the last. */

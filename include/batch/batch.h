@@ -6,6 +6,8 @@
 #ifndef BATCH_BATCH_H
 #define BATCH_BATCH_H
 
+#include "app/clusters/profile_child.h"
+
 struct launch;
 struct options;
 struct reach;
@@ -17,6 +19,10 @@ bool batch_does_without_reach(const char *command);
 int batch_run(const struct options *opt, struct reach *reach);
 /* In a process of the launcher: drives the run to its end. The exit status. */
 int batch_drive(const struct options *opt, struct session *ss, const struct launch *launch);
+/* `kafops status` for several clusters. `program` runs in a child for each. The exit status. */
+int batch_status_of_several(const struct options *opt, program_fn *program);
+/* In a watcher: reports the cluster's summary until a signal comes. The exit status. */
+int batch_watch_cluster(const struct options *opt, struct session *ss);
 /* Says why the program ends without an answer. Returns `status`, or for `kafops status` a monitoring plugin's "unknown". */
 int batch_give_up(const struct options *opt, const char *why, int status);
 

@@ -24,7 +24,18 @@ struct status_answer {
 const char *status_level_name(enum health_level level); /* "ok" */
 json_t *status_item(const struct status_answer *answer);
 void status_put_nagios(struct strbuf *out, const struct status_answer *answer);
-void status_put_prometheus(struct strbuf *out, const struct status_answer *answer);
+/* The parts of that line: "KAFOPS OK - ", the findings, and the kinds that thresholds ignore. */
+void status_put_plugin_level(struct strbuf *out, enum health_level level);
+void status_put_reasons(struct strbuf *out, const struct status_answer *answer);
+void status_put_ignored(struct strbuf *out, const struct thresholds *th);
+/* For Prometheus: a new object with each gauge's head as the key, and its samples as the text. */
+json_t *status_gauges(const struct status_answer *answer);
+/* Takes `gauges`. */
+void status_put_gauges(struct strbuf *out, json_t *gauges);
+/* The answer about a cluster that kafops couldn't query. Borrows its arguments. */
+struct status_answer status_unknown(const char *name, const struct thresholds *th, const char *why);
+/* What `status` for several clusters needs of one, next to its item. `causes` is taken. */
+json_t *status_part(const struct status_answer *answer, json_t *causes);
 
 /* status_groups.c: adds the groups of --group, and the findings about them. */
 struct batch_job;

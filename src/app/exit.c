@@ -31,7 +31,7 @@ static const int crash_signals[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, S
 static int wake_pipe[2] = { -1, -1 };
 static bool is_nohup;
 static volatile sig_atomic_t first_signal;
-static volatile sig_atomic_t continued, forbids_core;
+static volatile sig_atomic_t continued, forbids_core, has_child_news;
 static void (*volatile restore)(void);
 
 static void restore_terminal(void)
@@ -102,6 +102,18 @@ static void on_continue(int sig)
 	wake();
 }
 
+static void on_child(int sig)
+{
+	has_child_news = 1;
+	wake();
+}
+
+static void on_passed_on(int sig, siginfo_t *info, void *context)
+{
+	if (first_signal == 0)
+		on_end(info->si_code == SI_QUEUE ? info->si_value.sival_int : sig);
+}
+
 /* Of a program that has crashed or is out of memory, in any thread: async-signal-safe calls only. */
 static void last_words(const char *text)
 {
@@ -157,6 +169,7 @@ bool exit_init(void)
 		handle(crash_signals[i], on_crash, SA_ONSTACK);
 	handle(SIGALRM, on_late, 0);
 	handle(SIGCONT, on_continue, SA_RESTART);
+	sigaction(SIGRTMIN, &(struct sigaction){ .sa_sigaction = on_passed_on, .sa_flags = SA_SIGINFO }, NULL);
 	handle(SIGPIPE, SIG_IGN, 0);
 	handle(SIGXFSZ, SIG_IGN, 0); /* write(2) says it as well */
 	mem_on_exhausted(last_words);
@@ -206,6 +219,48 @@ bool exit_take_continue(void)
 
 	continued = 0;
 	return was;
+}
+
+long exit_fork(void)
+{
+	sigset_t before;
+
+	pthread_sigmask(SIG_SETMASK, NULL, &before);
+	set_blocked(SIG_BLOCK);
+	pid_t pid = fork();
+
+	if (pid != 0)
+		pthread_sigmask(SIG_SETMASK, &before, NULL);
+	return pid;
+}
+
+void exit_forget_parent(void)
+{
+	restore = NULL;
+	first_signal = continued = 0;
+	close(wake_pipe[0]);
+	close(wake_pipe[1]);
+	handle(SIGCHLD, SIG_DFL, 0);
+}
+
+void exit_wake_for_children(void)
+{
+	handle(SIGCHLD, on_child, SA_RESTART);
+}
+
+bool exit_take_child_news(void)
+{
+	bool has_news = has_child_news != 0;
+
+	if (has_news)
+		has_child_news = 0;
+	return has_news;
+}
+
+void exit_pass_on(long child)
+{
+	sigqueue((pid_t)child, SIGRTMIN, (union sigval){ .sival_int = first_signal });
+	kill((pid_t)child, SIGCONT);
 }
 
 void exit_on_restore(void (*emergency)(void))

@@ -3,6 +3,10 @@
 libapp_a_SOURCES = \
 	include/app/audit.h \
 	include/app/background.h \
+	include/app/clusters/profile_child.h \
+	include/app/clusters/profiles.h \
+	include/app/clusters/switching.h \
+	include/app/clusters/watchers.h \
 	include/app/demo.h \
 	include/app/draftfile.h \
 	include/app/exit.h \
@@ -26,6 +30,11 @@ libapp_a_SOURCES = \
 	include/app/world/world.h \
 	src/app/audit.c \
 	src/app/background.c \
+	src/app/clusters/profile_child.c \
+	src/app/clusters/profiles.c \
+	src/app/clusters/switching.c \
+	src/app/clusters/watchers.c \
+	src/app/demo.c \
 	src/app/draftfile.c \
 	src/app/exit.c \
 	src/app/file_names.c \
@@ -35,6 +44,7 @@ libapp_a_SOURCES = \
 	src/app/libraries.c \
 	src/app/markfile.c \
 	src/app/options.c \
+	src/app/options_clusters.c \
 	src/app/options_habit.c \
 	src/app/options_parts.h \
 	src/app/options_paste.c \

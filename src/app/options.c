@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "app/demo.h"
 #include "base/array.h"
 #include "base/err.h"
 #include "base/mem.h"
@@ -357,6 +358,8 @@ bool options_set(struct options *opt, enum option_id id, const char *value, cons
 	/* These may hold a password, or be too long for a message. */
 	bool is_quoted = id != OPT_ZK_AUTH && id != OPT_ZK_PROXY && id != OPT_PROXY && id != OPT_MAP_ADDRESS;
 
+	if (opt->ignored != NULL && opt->ignored[id] && origin != BY_FILE)
+		return true;
 	if (!set_field(opt, id, value, err))
 		return wrap_value(err, origin == BY_FILE ? row->name + strspn(row->name, "-") : by, is_quoted ? value : NULL);
 	if (id != OPT_MAP_ADDRESS)
@@ -694,15 +697,24 @@ void options_fini(struct options *opt)
 	route_fini(&opt->route);
 	mem_free(&opt->map_text);
 	mem_free(&opt->accept_text);
+	strset_fini(&opt->cluster_names);
 	config_fini(&opt->config);
 	policy_fini(&opt->policy);
 }
 
-bool options_parse_words(int argc, const char *const *argv, struct options *out, struct err *err)
+void options_choose_demo(struct options *opt)
+{
+	opt->command = "demo";
+	opt->is_demo = true;
+	opt->demo = &demo_clusters[0];
+	opt->replay_file = "the demo";
+	opt->has_several = false;
+}
+
+static bool take_words(int argc, const char *const *argv, struct options *out, struct err *err)
 {
 	bool only_words = false;
 
-	defaults(out);
 	for (int i = 1; i < argc; i++) {
 		if (!only_words && strcmp(argv[i], "--") == 0) {
 			only_words = true;
@@ -715,15 +727,19 @@ bool options_parse_words(int argc, const char *const *argv, struct options *out,
 	}
 	if (!take_until(out, err))
 		return false;
-	if (str_same(out->command, "demo")) {
-		out->is_demo = true;
-		out->replay_file = "the demo";
-	}
+	if (str_same(out->command, "demo"))
+		options_choose_demo(out);
 	if (str_same(out->command, "status") && out->value[OPT_TIMEOUT] == NULL)
 		out->timeout = 10000; /* a monitoring system expects a quick answer */
 	if (out->by != NULL && typed_is(out->by, SIZE_MAX, "traffic") && out->sample == 0)
 		out->sample = SAMPLE_DEFAULT_MS;
 	return out->help || out->version || check(out, err);
+}
+
+bool options_parse_words(int argc, const char *const *argv, struct options *out, struct err *err)
+{
+	defaults(out);
+	return take_words(argc, argv, out, err);
 }
 
 /* The user may only want to see the file, so dead hosts in it must not take long. */
@@ -775,6 +791,26 @@ bool options_parse(int argc, char **words, struct options *out, struct err *err)
 	}
 	mem_free(&line.argv);
 	is_ok = is_ok && take_others(out, err);
+	out->argc = argc;
+	out->argv = words;
+	if (!is_ok)
+		options_fini(out);
+	return is_ok;
+}
+
+bool options_parse_again(const struct options *parent, const bool *ignored, const char *profile, struct options *out, struct err *err)
+{
+	struct pasted_line line;
+
+	options_correct(parent->argc, (const char *const *)parent->argv, &line);
+	defaults(out);
+	out->ignored = ignored;
+	out->cluster = profile;
+	options_note_value(out, OPT_CLUSTER, profile, rows[OPT_CLUSTER].name, BY_OPTION);
+	bool is_ok = take_words(line.argc, line.argv, out, err) && take_others(out, err);
+
+	mem_free(&line.argv);
+	out->ignored = NULL;
 	if (!is_ok)
 		options_fini(out);
 	return is_ok;

@@ -14,6 +14,11 @@ void options_note_value(struct options *opt, enum option_id id, const char *valu
 bool options_take_profile(struct options *opt, struct err *err);
 void options_each_policy(const struct options *opt, void (*fn)(const char *name, const char *value, const char *set_by, void *ctx), void *ctx);
 
+/* Parses the parent's command line for this profile. `ignored` has an entry for each option id. */
+bool options_parse_again(const struct options *parent, const bool *ignored, const char *profile, struct options *out, struct err *err);
+/* options_clusters.c: sets has_several, and refuses what is meant for one cluster. */
+bool options_take_several(struct options *opt, struct err *err);
+
 /* Whether the command line by itself is right, without environment and profile. `out` is the caller's to options_fini either way. */
 bool options_parse_words(int argc, const char *const *argv, struct options *out, struct err *err);
 bool options_is_command(const char *word);

@@ -119,6 +119,10 @@ bool options_take_profile(struct options *opt, struct err *err)
 
 	if (is_replay && (opt->cluster == NULL || opt->origin[OPT_CLUSTER] != BY_OPTION))
 		return true; /* a variable is meant for what is live, and this may be of another cluster */
+	if (!options_take_several(opt, err))
+		return false;
+	if (opt->has_several)
+		return true;
 	if (opt->cluster == NULL && opt->config_file != NULL && opt->origin[OPT_CONFIG] == BY_OPTION)
 		return ask_which(opt, err);
 	if (opt->cluster != NULL && (!read_profile(opt, err) || !take_shared(opt, err) || !take_maps(opt, err) || !take_dir_sizes(opt, err) ||
@@ -190,6 +194,7 @@ void options_each_policy(const struct options *opt, void (*fn)(const char *name,
 		{ "many-topics", po->many_topics }, { "many-percent", po->many_percent }, { "group-topics", po->group_topics },
 		{ "leftover-minutes", po->leftover_minutes },
 	};
+	const struct config_value *watch = config_find(&opt->config, "watch");
 	char text[16];
 
 	fn("cluster-id", po->expected_cluster_id != NULL ? po->expected_cluster_id : "", place_of(opt, "cluster-id"), ctx);
@@ -206,5 +211,6 @@ void options_each_policy(const struct options *opt, void (*fn)(const char *name,
 		str_printf(text, sizeof(text), "%u", (unsigned)numbers[i].n);
 		fn(numbers[i].key, text, place_of(opt, numbers[i].key), ctx);
 	}
+	fn("watch", watch != NULL ? watch->text : "yes", place_of(opt, "watch"), ctx);
 	fn("tint", opt->tint != NULL ? opt->tint : "", place_of(opt, "tint"), ctx);
 }

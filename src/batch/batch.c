@@ -48,8 +48,7 @@ static const struct batch_command *command_find(const char *name)
 
 int batch_give_up(const struct options *opt, const char *why, int status)
 {
-	struct status_answer answer = { .thresholds = &opt->thresholds, .level = HEALTH_UNKNOWN,
-		.report = { .headline = HEADLINE_UNKNOWN, .summary = why, .of[HEALTH_STALE].count = 1 } };
+	struct status_answer answer = status_unknown(NULL, &opt->thresholds, why);
 	SCOPED_STRBUF(line);
 
 	batch_say(why);

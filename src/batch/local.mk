@@ -37,6 +37,10 @@ libbatch_a_SOURCES = \
 	src/batch/changes/cmd_transactions.c \
 	src/batch/changes/deletion_item.c \
 	src/batch/changes/deletion_item.h \
+	src/batch/clusters/cluster_watcher.c \
+	src/batch/clusters/status_parts.c \
+	src/batch/clusters/status_parts.h \
+	src/batch/clusters/status_several.c \
 	src/batch/commands/cmd_broker_configs.c \
 	src/batch/commands/cmd_brokers.c \
 	src/batch/commands/cmd_describe.c \

@@ -115,7 +115,7 @@ static void put_performance(
 }
 
 /* Of the smaller findings, the line names what is unchecked, and what a threshold raises. */
-static void put_reasons(struct strbuf *out, const struct status_answer *answer)
+void status_put_reasons(struct strbuf *out, const struct status_answer *answer)
 {
 	bool is_healthy = headline_is_working(answer->report.headline);
 	const char *separator = is_healthy ? "" : ", ";
@@ -158,7 +158,7 @@ static bool is_off(struct threshold threshold)
 }
 
 /* In Nagios, a threshold of 0 means "above 0". Here it means off, so the line says so. */
-static void put_ignored(struct strbuf *out, const struct thresholds *th)
+void status_put_ignored(struct strbuf *out, const struct thresholds *th)
 {
 	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
 		struct threshold warning = th->warning[kind], critical = th->critical[kind];
@@ -177,13 +177,18 @@ static void put_ignored(struct strbuf *out, const struct thresholds *th)
 	}
 }
 
-void status_put_nagios(struct strbuf *out, const struct status_answer *answer)
+void status_put_plugin_level(struct strbuf *out, enum health_level level)
 {
 	static const char *const words[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
 
-	strbuf_printf(out, "KAFOPS %s - ", words[answer->level]);
-	put_reasons(out, answer);
-	put_ignored(out, answer->thresholds);
+	strbuf_printf(out, "KAFOPS %s - ", words[level]);
+}
+
+void status_put_nagios(struct strbuf *out, const struct status_answer *answer)
+{
+	status_put_plugin_level(out, answer->level);
+	status_put_reasons(out, answer);
+	status_put_ignored(out, answer->thresholds);
 	strbuf_put(out, " |");
 	put_performance(out, answer, HEALTH_UNDER_REPLICATED);
 	put_performance(out, answer, HEALTH_OFFLINE);
@@ -194,15 +199,29 @@ void status_put_nagios(struct strbuf *out, const struct status_answer *answer)
 }
 
 struct gauges {
-	struct strbuf *out;
+	json_t *all;
 	struct strbuf cluster; /* the value of the label, escaped */
-	const char *name;      /* of the present gauge */
+
+	/* Of the present gauge. */
+	const char *name, *help;
+	struct strbuf *out; /* its samples */
 };
+
+static void end_gauge(struct gauges *ga)
+{
+	SCOPED_STRBUF(head);
+
+	strbuf_printf(&head, "# HELP %s %s\n# TYPE %s gauge\n", ga->name, ga->help, ga->name);
+	json_put(ga->all, head.s, json_text(ga->out->s));
+	strbuf_clear(ga->out);
+}
 
 static void begin_gauge(struct gauges *ga, const char *name, const char *help)
 {
+	if (ga->name)
+		end_gauge(ga);
 	ga->name = name;
-	strbuf_printf(ga->out, "# HELP %s %s\n# TYPE %s gauge\n", name, help, name);
+	ga->help = help;
 }
 
 /* `label` may be NULL. */
@@ -302,9 +321,10 @@ static void put_groups(struct gauges *ga, const struct status_answer *answer)
 	}
 }
 
-void status_put_prometheus(struct strbuf *out, const struct status_answer *answer)
+json_t *status_gauges(const struct status_answer *answer)
 {
-	struct gauges ga = { .out = out };
+	SCOPED_STRBUF(samples);
+	struct gauges ga = { .all = json_object(), .out = &samples };
 
 	strbuf_init(&ga.cluster);
 	put_label_value(&ga.cluster, answer->name);
@@ -322,5 +342,42 @@ void status_put_prometheus(struct strbuf *out, const struct status_answer *answe
 		put_groups(&ga, answer);
 	begin_gauge(&ga, "kafops_taken_at_seconds", "Unix time of this answer.");
 	put_sample(&ga, NULL, NULL, (size_t)(answer->taken_at.ms / 1000));
+	end_gauge(&ga);
 	strbuf_fini(&ga.cluster);
+	return ga.all;
+}
+
+void status_put_gauges(struct strbuf *out, json_t *gauges)
+{
+	const char *head;
+	json_t *samples;
+
+	json_object_foreach(gauges, head, samples)
+		strbuf_printf(out, "%s%s", head, json_string_value(samples));
+	json_decref(gauges);
+}
+
+struct status_answer status_unknown(const char *name, const struct thresholds *th, const char *why)
+{
+	return (struct status_answer){ .name = name,
+		.thresholds = th,
+		.level = HEALTH_UNKNOWN,
+		.report = { .headline = HEADLINE_UNKNOWN,
+			.summary = why,
+			.of[HEALTH_STALE] = { .count = 1, .text = why } } };
+}
+
+json_t *status_part(const struct status_answer *answer, json_t *causes)
+{
+	json_t *part = json_object();
+	SCOPED_STRBUF(reasons);
+
+	status_put_reasons(&reasons, answer);
+	json_put(part, "level", json_integer(answer->level));
+	json_put(part, "headline", json_text(headline_word(answer->report.headline)));
+	json_put(part, "summary", json_text(answer->report.summary));
+	json_put(part, "causes", causes);
+	json_put(part, "reasons", json_text(reasons.s));
+	json_put(part, "gauges", status_gauges(answer));
+	return part;
 }

@@ -52,6 +52,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/types/ids.h \
 	include/core/cluster/types/step.h \
 	include/core/cluster/unlisted.h \
+	include/core/clusters/cluster_row.h \
 	include/core/configs/comparison.h \
 	include/core/configs/configs.h \
 	include/core/configs/defaults.def \

@@ -23,6 +23,7 @@ libio_a_SOURCES = \
 	include/io/net/sasl.h \
 	include/io/net/sasl_first.h \
 	include/io/net/sasl_kerberos.h \
+	include/io/shared_logins.h \
 	include/io/net/stores.h \
 	include/io/polls/hint.h \
 	include/io/polls/needs.h \
@@ -104,6 +105,7 @@ libio_a_SOURCES = \
 	src/io/net/sasl.c \
 	src/io/net/sasl_first.c \
 	src/io/net/sasl_kerberos.c \
+	src/io/shared_logins.c \
 	src/io/net/socks.c \
 	src/io/net/socks.h \
 	src/io/net/stores.c \

@@ -10,6 +10,7 @@ libview_a_SOURCES = \
 	include/view/changes/finding_text.h \
 	include/view/changes/journal_views.h \
 	include/view/changes/vm_confirm.h \
+	include/view/clusters/cluster_views.h \
 	include/view/deletions/deletion_text.h \
 	include/view/deletions/deletion_views.h \
 	include/view/duties/duty_views.h \
@@ -67,6 +68,7 @@ libview_a_SOURCES = \
 	include/view/topics/partition_fields.h \
 	include/view/topics/preview_list.h \
 	include/view/topics/rescue_text.h \
+	include/view/work/work.h \
 	include/view/zookeeper/session_text.h \
 	src/view/brokers/broker_config_list.c \
 	src/view/brokers/broker_list.c \
@@ -90,6 +92,9 @@ libview_a_SOURCES = \
 	src/view/changes/journal_wording.h \
 	src/view/changes/vm_confirm.c \
 	src/view/changes/vm_record.c \
+	src/view/clusters/cluster_list.c \
+	src/view/clusters/cluster_page.c \
+	src/view/clusters/welcome_page.c \
 	src/view/deletions/deletion_list.c \
 	src/view/deletions/deletion_page.c \
 	src/view/deletions/deletion_text.c \
@@ -157,12 +162,15 @@ libview_a_SOURCES = \
 	src/view/overview/overview_lines.c \
 	src/view/overview/overview_lines.h \
 	src/view/overview/overview_page.c \
+	src/view/overview/overview_survey.c \
+	src/view/overview/overview_survey.h \
 	src/view/overview/panes.c \
 	src/view/overview/panes.h \
 	src/view/overview/partition_pane.c \
 	src/view/overview/problem_page.c \
 	src/view/overview/recent.c \
 	src/view/overview/recent.h \
+	src/view/overview/summary_page.c \
 	src/view/overview/traffic_pane.c \
 	src/view/plans/candidates.c \
 	src/view/plans/commands_page.c \
@@ -214,7 +222,6 @@ libview_a_SOURCES = \
 	src/view/topics/topic_head.c \
 	src/view/topics/topic_head.h \
 	src/view/topics/topic_list.c \
-	src/view/work/work.h \
 	src/view/work/work_copies.c \
 	src/view/work/work_deletions.c \
 	src/view/work/work_list.c \

@@ -3,8 +3,8 @@
 #
 # The examples in contrib/, checked with the tools of systemd and Prometheus.
 
-# shellcheck source=../peer/lib.sh
-. "$(dirname "$0")/../peer/lib.sh"
+# shellcheck source=../peer/clusters.sh
+. "$(dirname "$0")/../peer/clusters.sh"
 
 PATH+=:$top_srcdir/build/tools
 for tool in promtool systemd-analyze; do
@@ -23,8 +23,17 @@ ok "the unit's command works" alone "${arguments[@]}" --for 2s
 
 ok 'Prometheus accepts the rules' promtool check rules "$rules"
 ok 'each alert fires when it should' promtool test rules "$top_srcdir/tests/install/alerts.yml"
+cluster_with second '{}'
+cluster_with third '{}'
+profile broken 'command-config = /missing.properties' "bootstrap-server = $(address_of third)"
 alone status --output prometheus >"$scratch/metrics"
+several --all-clusters --output prometheus >"$scratch/page" 2>/dev/null
 while read -r metric; do
     ok "kafops prints $metric" grep -q "^$metric{cluster=" "$scratch/metrics"
+    is '... also for each of several clusters' \
+        "$(grep -Eo "^$metric\{cluster=\"(second|third)\"" "$scratch/page" | sort -u | wc -l)" 2
 done < <(grep -o 'kafops_\w*' "$rules" | sort -u)
+ok 'a broken profile is unknown on that page' grep -qx 'kafops_status{cluster="broken"} 3' "$scratch/page"
+is 'Prometheus reads that page as it reads the page of one cluster' \
+    "$(promtool check metrics <"$scratch/page" 2>&1)" "$(promtool check metrics <"$scratch/metrics" 2>&1)"
 done_testing

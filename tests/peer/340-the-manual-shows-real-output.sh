@@ -5,8 +5,8 @@
 # With GENERATE=1, it writes the examples instead; see `make update-examples`.
 # shellcheck disable=SC2016,SC2119  # $ is sed's last line, and the incident needs no words
 
-# shellcheck source=lib.sh
-. "$(dirname "$0")/lib.sh"
+# shellcheck source=clusters.sh
+. "$(dirname "$0")/clusters.sh"
 cd "$scratch" || exit
 
 doc=$top_srcdir/doc
@@ -31,13 +31,15 @@ with_block()
         print $page' "$@"
 }
 
+unaimed() { isolated "$KAFOPS" "$@" </dev/null; }
+
 # example PAGE COMMAND SED_ARG...: the page has the command and its output, as trimmed by sed.
 example()
 {
     compared+=("$1:    \$ $2")
     {
         echo "\$ $2"
-        eval "alone ${2#kafops }" 2>&1 | tee output.log | steady | sed -E -e '' "${@:3}"
+        eval "${run:-alone} ${2#kafops }" 2>&1 | tee output.log | steady | sed -E -e '' "${@:3}"
     } | sed 's/^./    &/' >block
     with_block "$doc/$1" block >page || bail_out "can't find the example in $1"
     [ -z "${GENERATE:-}" ] || cp page "$doc/$1"
@@ -74,6 +76,11 @@ example monitoring.md 'kafops status' -e '/At min ISR/,$c\  ...'
 example monitoring.md 'kafops safe-to-stop 3' -e '/^clicks/{a...' -e 'q}'
 example groups.md 'kafops groups' -e '/^kafops: /c...'
 example stuck-moves.md 'kafops moves'
+
+profile prod-eu "bootstrap-server = $address"
+cluster_with staging '{}'
+profile lab 'bootstrap-server = 127.0.0.1:1'
+run=unaimed example clusters.md 'kafops status --all-clusters' -e 's/127\.0\.0\.1:1/lab1.example:9092/' -e '/^kafops: /d'
 
 # ---- runs ----
 

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "app/clusters/switching.h"
 #include "app/options.h"
 #include "app/session/session.h"
 #include "app/world/world.h"
@@ -131,6 +132,7 @@ struct console {
 	bool is_busy;                    /* a plan is being made or checked, so another frame follows */
 	bool is_sorting;                 /* the next key chooses the column to sort by */
 	bool quit;
+	struct destination destination;  /* with `quit` */
 	bool awaits_journal;             /* it is still being read, so `unknown_at` isn't set yet */
 	wall_ms unknown_at;              /* the last request that nobody knows the outcome of; {0} none */
 	uint64_t quit_told;              /* the request that has no answer yet, of which was said that another q leaves it alone; 0 none */
@@ -173,6 +175,9 @@ obstacle_fn console_filter_obstacle, console_reverse_obstacle;
 /* console_screens.c */
 /* Where keys are looked up now: IN_*. */
 uint64_t console_where(const struct console *co);
+/* It shows the list of clusters, or the first start, and has no cluster of its own. */
+bool console_lists_clusters(const struct console *co);
+bool console_lacks_cluster_for(const struct console *co, enum action a);
 bool console_is_frozen(struct console *co); /* and says so */
 bool console_is_confirming(const struct console *co);
 void console_change_leave(struct console *co);

@@ -23,7 +23,7 @@ static const struct tab *view_with_key(int32_t key)
 
 void console_say_elsewhere(struct console *co, int32_t key)
 {
-	const struct tab *v = view_with_key(key);
+	const struct tab *v = console_lists_clusters(co) ? NULL : view_with_key(key);
 	uint64_t opened = behaviour_of(session_cluster(co->ss))->deletes_at_once ? IN_STRAYS : IN_DELETION;
 	char text[KEYMAP_KEY_MAX];
 

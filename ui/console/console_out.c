@@ -78,8 +78,9 @@ static const char *console_about(const struct console *co)
 	const struct cluster *cl = session_cluster(co->ss);
 	const struct screen *sc = screen_to_write(co);
 	const char *filter = sc->qu.text;
+	const char *source = arena_printf(co->ar, "cluster %s at %s", cl->cluster_id ? cl->cluster_id : "?", session_address(co->ss));
 
-	return arena_printf(co->ar, "cluster %s at %s, %s%s%s%s, %s", cl->cluster_id ? cl->cluster_id : "?", session_address(co->ss),
+	return arena_printf(co->ar, "%s, %s%s%s%s, %s", console_lists_clusters(co) ? "clusters" : source,
 		   UNITS_RFC3339(sc->frozen ? sc->frozen_at : session_now(co->ss)), *filter ? ", /" : "", filter, *filter ? "/" : "",
 		   screen_table(sc)->sort_text);
 }

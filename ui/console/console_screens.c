@@ -14,6 +14,16 @@ uint64_t console_where(const struct console *co)
 	return where | (session_replay(co->ss).is_replay ? IN_REPLAY : 0);
 }
 
+bool console_lists_clusters(const struct console *co)
+{
+	return co->world.watchers != NULL;
+}
+
+bool console_lacks_cluster_for(const struct console *co, enum action a)
+{
+	return console_lists_clusters(co) && (keymap_row(a)->flags & (HELP_VIEWS | TAKES_BROKERS));
+}
+
 bool console_is_frozen(struct console *co)
 {
 	if (!screens_top(&co->st)->frozen)

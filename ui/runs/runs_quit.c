@@ -74,8 +74,9 @@ void runs_quit(struct console *co)
 		? "If you interrupt it, only the moving partitions finish, and the throttles stay."
 		: "If you interrupt it, the throttles stay until you resume it.";
 	struct ui_question question = {
-		.label = launcher_ends_with_us() ? "To quit, type interrupt: "
-						 : "To quit, type leave or interrupt: ",
+		.label = arena_printf(co->key_ar, "To %s, type %sinterrupt: ",
+			co->destination.kind == TO_SHELL ? "quit" : "switch",
+			launcher_ends_with_us() ? "" : "leave or "),
 		.help = arena_printf(co->key_ar, "Run %s isn't finished. %s %s",
 			run_entry_name(ours, co->ar), if_left, if_interrupted),
 		.answer = take_answer,

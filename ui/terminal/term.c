@@ -396,6 +396,8 @@ void term_down(void)
 	paste_fini(&term.keys.paste);
 	delscreen(term.scr);
 	term.scr = NULL;
+	term.keys = (struct term_keys){ 0 };
+	term.report[0] = '\0';
 }
 
 /* ---- stop and continue ------------------------------------------------------------ */

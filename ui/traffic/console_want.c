@@ -2,10 +2,8 @@
 /* Declares what the console needs: for its frame, the panes that are shown, and a plan. */
 #include "ui/console/console.h"
 
-#include "core/moves/moves.h"
 #include "core/rounds/round.h"
 #include "ui/views/panes.h"
-#include "core/rates/full_dirs.h"
 #include "view/list/view_needs.h"
 #include "view/plans/plan_form.h"
 
@@ -14,10 +12,8 @@ enum { CONSOLE_GROUPS_MAX = 5000, LARGE_CLUSTER_PARTITIONS = 5000, CURSOR_REST_M
 /* The headline, the tabs and the events report groups in trouble, stuck moves and full disks. */
 static void add_frame(const struct console *co, struct need_list *needs)
 {
-	full_dirs_add_needs(co->world.facts.cl, needs);
+	view_add_verdict_needs(&co->world.facts, needs);
 	need_add(needs, (struct need){ .facts = NEED_SUSPECT_PAST | NEED_STANDSTILLS, .every = TRAFFIC_OFF_VIEW_MS });
-	if (moves_totals(co->world.moves)->n_active > 0)
-		need_add(needs, (struct need){ .asks = ASK_DISKS });
 }
 
 static void add_pane(const struct screen *sc, struct need_list *needs)

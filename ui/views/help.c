@@ -99,7 +99,8 @@ static void help_keys_here(const struct help_sink *si, uint64_t where)
 	help_section(si, "Selecting", view, HELP_SELECTING);
 	help_section(si, "General", view, SECTION_GENERAL);
 	help_section(si, keymap_place(IN_REPLAY), where & IN_REPLAY, SECTION_OWN);
-	help_section(si, "Views", view, HELP_VIEWS);
+	if (!(view & (IN_CLUSTERS | IN_CLUSTER | IN_WELCOME)))
+		help_section(si, "Views", view, HELP_VIEWS);
 	help_section(si, "Moving around", view, HELP_MOVING);
 }
 

@@ -23,6 +23,7 @@ enum {
 	DETAILS_PERCENT = 45,
 	DETAILS_SHARE = 3,  /* below a long list, they take a third of the lines */
 	DETAILS_LINES = 15, /* or up to so many */
+	KEPT_DETAILS_SHARE = 4,
 	LIST_LINES_MIN = 8,
 	PROGRESS_SHARE = 5 /* at most a fifth of the lines */
 };
@@ -277,6 +278,17 @@ static void add_details(struct arrangement *ar)
 	}
 }
 
+/* Their height doesn't depend on their text, so that a fault moves no row of the list. */
+static void add_kept_details(struct arrangement *ar)
+{
+	struct screen *details = want_details(ar);
+
+	if (!details)
+		return;
+	ar->rows[0].most = MAX(usual_lines(ar->sc).most + 1, LIST_LINES_MIN);
+	add_row(ar, details, 1, ar->room.area.height / KEPT_DETAILS_SHARE);
+}
+
 static int side_columns(int width)
 {
 	return MIN(MIN(width / 3, width - MAIN_COLUMNS_MIN - LAYOUT_DIVIDER), SIDE_COLUMNS_MAX);
@@ -338,7 +350,9 @@ static void add_panes(struct arrangement *ar)
 	add_row(ar, sc, 1, INT_MAX);
 	if (is_alone)
 		return;
-	if (sc->type->has_details)
+	if (sc->type->keeps_details)
+		add_kept_details(ar);
+	else if (sc->type->has_details)
 		add_details(ar);
 	else if (sc->type->side && ar->room.area.width >= SIDE_FROM)
 		add_side(ar);

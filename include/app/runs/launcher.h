@@ -21,7 +21,7 @@ struct launch {
 /* Runs in the new process, calls launcher_report first, and never returns. */
 typedef void launch_fn(const struct launch *launch, void *ctx);
 
-/* True in a container's first process, whose end also ends all other processes. */
+/* True if kafops is a container's first process, whose end also ends all other processes. */
 bool launcher_ends_with_us(void);
 /* Call it before any thread starts. A failure shows at launcher_start. */
 void launcher_open(launch_fn *drive, void *ctx);

@@ -30,4 +30,8 @@ bool loop_turn(struct loop *loop, dur_ms wait);
 /* Before an exit: stops the runs, and waits briefly for those that set a last throttle. */
 void loop_leave_runs(struct world *world);
 
+/* The real clocks, also in a replay or without a session. */
+mono_ms loop_real_mono(void);
+wall_ms loop_real_now(void);
+
 #endif

@@ -3,6 +3,7 @@
 #ifndef APP_WORLD_WORLD_H
 #define APP_WORLD_WORLD_H
 
+#include "app/clusters/watchers.h"
 #include "app/runs/runner.h"
 #include "core/world/world_facts.h"
 
@@ -16,7 +17,8 @@ enum {
 	WORLD_EVENTS = 1 << 5,    /* the timeline */
 	WORLD_DUTIES = 1 << 6,    /* opens the gate too */
 	WORLD_THROTTLES = 1 << 7, /* their ages; WORLD_PROBLEMS has them too */
-	WORLD_CLOCK = 1 << 8      /* only in `changed`: a replay has reached another second */
+	WORLD_CLOCK = 1 << 8,     /* only in `changed`: a replay has reached another second */
+	WORLD_CLUSTERS = 1 << 9   /* only in `changed`: a row of the list of clusters */
 };
 
 struct world {
@@ -30,6 +32,7 @@ struct world {
 	struct recorder *recorder;
 	struct duty_keeper *duty_keeper;
 	struct throttle_keeper *throttle_keeper;
+	struct watchers *watchers; /* borrowed; only in the list of clusters */
 	struct operate op;
 
 	unsigned changed;          /* WORLD_*, since world_clear_changes */
@@ -39,12 +42,14 @@ struct world {
 
 /* Borrows `opt` and `ss`. The parts are empty until the first update. Don't move `world`. */
 void world_open(struct world *world, const struct options *opt, struct session *ss, unsigned parts);
+/* Makes it the world of the list of clusters. */
+void world_add_watchers(struct world *world, struct watchers *watchers);
 /* Also accepts a world that is cleared or closed. */
 void world_close(struct world *world);
 /* Forgets problems, deletions, moves and events, after a replay has gone back in time. */
 void world_restart(struct world *world);
 
-/* Lets the runs take their next step. */
+/* Lets the runs and the watchers take their next step. */
 void world_drive(struct world *world);
 /* Turns transitions into events. Unlike world_update, it can't wait for the end of a burst. */
 void world_record(struct world *world);

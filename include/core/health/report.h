@@ -91,6 +91,8 @@ struct health_input {
 /* The texts are in `ar`. */
 struct health_report health_report_of(const struct health_input *in, struct arena *ar);
 
+/* A finding is critical unless a threshold says otherwise. */
+bool health_is_critical(const struct health_report *report);
 /* False: the data is stale, so the count of this kind is an old one. */
 bool health_is_current(const struct health_report *report, enum health_kind kind);
 

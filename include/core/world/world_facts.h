@@ -18,9 +18,10 @@ struct world_facts {
 	const struct operate *operate; /* only app and ui can look into it */
 	const struct duties *duties;   /* their changes count as those of `problems` */
 	const struct throttle_notes *throttle_notes;
+	const struct cluster_rows *clusters; /* only in the list of clusters, whose `cl` is empty */
 	/* Each grows when its part changes. */
 	struct world_versions {
-		uint64_t problems, deletions, moves, runs, timeline;
+		uint64_t problems, deletions, moves, runs, timeline, clusters;
 	} versions;
 
 	/* The console adds what the operator is preparing. */

@@ -36,6 +36,7 @@ struct config {
 	struct config_value *v; /* in the file's order */
 	size_t n;
 	char **names;           /* all profiles of the file, in its order */
+	bool *is_watched;       /* for each of them: the list of clusters connects to it */
 	size_t n_names;
 	bool others_may_read, others_may_write;
 };

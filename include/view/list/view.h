@@ -29,6 +29,7 @@ enum { VIEW_HEAD_MAX = 24, VIEW_FOOT_MAX = 2, VIEW_ARG_MAX = 1100 };
 
 /* Reasons for an update, next to the model's CHG_* bits. */
 enum {
+	VIEW_CLUSTERS = 1 << 21,
 	VIEW_EVENTS = 1 << 22,
 	VIEW_RUNS = 1 << 23,
 	VIEW_TICK = 1 << 24, /* another second has begun */
@@ -146,6 +147,7 @@ struct view_type {
 	bool has_details;             /* a second pane shows what Enter opens */
 	const struct view_type *side; /* a narrow pane at its right, opened with the same `arg` */
 	const struct pane_row *panes; /* these replace it; the last row is empty */
+	bool keeps_details;           /* with has_details: below it, also on a small terminal */
 	bool fills_screen;            /* it has no progress pane */
 	/* For one of `panes`, and for the progress pane. Must not depend on view->height. The
 	 * default asks for the head and all rows, or for one line if there are none. */

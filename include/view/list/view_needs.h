@@ -24,5 +24,7 @@ void need_topic_rows(
 void need_broker_sizes(struct need_list *needs, unsigned facts, const int32_t *brokers, size_t n);
 /* Adds nothing unless a partition is offline. */
 void need_offline_logs(struct need_list *needs, const struct cluster *cl);
+/* What a verdict needs of a process that keeps watching, whichever view it shows. */
+void view_add_verdict_needs(const struct world_facts *world, struct need_list *needs);
 
 #endif

@@ -3,6 +3,7 @@
 #ifndef VIEW_OVERVIEW_OVERVIEW_VIEWS_H
 #define VIEW_OVERVIEW_OVERVIEW_VIEWS_H
 
+#include "core/clusters/cluster_row.h"
 #include "view/list/view.h"
 
 /* Terminal widths: narrower ones get shorter texts, wider ones more lines and details. */
@@ -14,6 +15,10 @@ extern const struct view_type overview_page;
 #define OVERVIEW_AS_TEXT "text"
 /* All causes, if the overview has no room for them. */
 extern const struct view_type cause_page;
+/* Isn't shown. It makes the cluster's row for the list of clusters. */
+extern const struct view_type summary_page;
+/* `view` must be a summary_page. Valid until its next update. */
+const struct cluster_summary *summary_of(const struct view *view);
 /* The argument is a problem's key. The page stays when the problem is solved. */
 extern const struct view_type problem_page;
 

@@ -131,9 +131,17 @@ void launcher_open(launch_fn *drive, void *ctx)
 	launcher.is_open = true;
 }
 
+static bool is_first_process;
+
+/* The console of a cluster may be a child of the list of clusters. */
+__attribute__((constructor)) static void note_first_process(void)
+{
+	is_first_process = getpid() == 1;
+}
+
 bool launcher_ends_with_us(void)
 {
-	return getpid() == 1;
+	return is_first_process;
 }
 
 bool launcher_is_open(void)

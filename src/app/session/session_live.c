@@ -164,13 +164,14 @@ static void say_no_endpoint(struct session *ss, const struct broker *br, enum cl
 static void tell_brokers(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
-	enum client_protocol protocol = reach_config(ss->live.reach)->protocol;
 	struct needs *needs = &ss->live.needs;
 	struct broker_address *list;
 	size_t n;
 
 	if (ss->live.kafka == NULL || ss->live.n_bootstrap > 0 || !(model_changes(ss->model).bits & CHG_BROKERS) || !brokers_are_read(cl))
 		return;
+	enum client_protocol protocol = reach_config(ss->live.reach)->protocol;
+
 	list = live_addresses(ss, &n);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];

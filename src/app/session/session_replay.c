@@ -7,15 +7,12 @@
 #include "io/clock.h"
 #include "io/files/trace.h"
 
-/* By then, the demo has rates, groups and work in progress, so no pane is empty. */
-enum { DEMO_START_MS = 17000 };
-
 bool player_open(struct session *ss, const struct options *opt, struct err *err)
 {
 	struct player *pl = &ss->play;
 
 	if (opt->is_demo)
-		pl->trace = trace_open_text(demo_trace, err);
+		pl->trace = trace_open_text(opt->demo->trace, err);
 	else
 		pl->trace = trace_open(opt->replay_file, err);
 	if (pl->trace == NULL)
@@ -28,7 +25,7 @@ bool player_open(struct session *ss, const struct options *opt, struct err *err)
 	model_set_replayed(ss->model);
 	pl->speed = opt->speed;
 	pl->real = clock_mono();
-	pl->at = pl->start = opt->is_demo ? DEMO_START_MS : 0;
+	pl->at = pl->start = opt->is_demo ? opt->demo->start : 0;
 	if (opt->at >= 0) {
 		pl->at = dur_sooner(opt->at, trace_length(pl->trace));
 		pl->paused = true;

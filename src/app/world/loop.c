@@ -10,8 +10,9 @@
 
 #include "app/exit.h"
 #include "app/session/session.h"
+#include "io/clock.h"
 
-enum { FD_SIGNALS, FD_SESSION, FD_INPUT, FD_SCREEN, FD_OUTPUT, FD_ERRORS, FDS };
+enum { FD_SIGNALS, FD_SESSION, FD_WATCHERS, FD_INPUT, FD_SCREEN, FD_OUTPUT, FD_ERRORS, FDS };
 
 static dur_ms hold_time(const struct loop *loop)
 {
@@ -40,6 +41,7 @@ static void sleep_for(struct loop *loop, dur_ms wait)
 	/* A pipe without a reader reports an error, whatever the events are. */
 	struct pollfd fds[FDS] = { [FD_SIGNALS] = { exit_fd(), POLLIN, 0 },
 		[FD_SESSION] = { ignores_events ? -1 : session_fd(world->ss), POLLIN, 0 },
+		[FD_WATCHERS] = { world->watchers ? watchers_fd(world->watchers) : -1, POLLIN, 0 },
 		[FD_INPUT] = { loop->read_keys ? loop->input_fd : -1, POLLIN, 0 },
 		[FD_SCREEN] = { loop->read_keys ? loop->output_fd : -1, POLLOUT, 0 },
 		[FD_OUTPUT] = { .fd = STDOUT_FILENO },
@@ -48,6 +50,7 @@ static void sleep_for(struct loop *loop, dur_ms wait)
 	wait = dur_sooner(wait, due >= 0 && held > due ? held : due);
 	wait = dur_sooner(wait, ignores_events ? -1 : session_wait(world->ss));
 	wait = dur_sooner(wait, world->runner ? runner_wait(world->runner) : -1);
+	wait = dur_sooner(wait, world->watchers ? watchers_wait(world->watchers) : -1);
 	poll_for(fds, FD_OUTPUT + (loop->has_lost_reader ? 0 : loop->n_outputs),
 		loop->has_more ? 0 : wait);
 	loop->has_lost_reader |= fds[FD_OUTPUT].revents || fds[FD_ERRORS].revents;
@@ -102,4 +105,14 @@ void loop_leave_runs(struct world *world)
 	for (dur_ms left = EXIT_WAIT_MS; left > 0 && runner_is_leaving(world->runner);
 		left = EXIT_WAIT_MS - mono_since(session_mono(world->ss), begun))
 		loop_turn(&loop, left);
+}
+
+mono_ms loop_real_mono(void)
+{
+	return clock_mono();
+}
+
+wall_ms loop_real_now(void)
+{
+	return clock_wall();
 }

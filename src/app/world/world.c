@@ -23,6 +23,7 @@ static void note_change(struct world *world, unsigned parts)
 	versions->moves += (parts & WORLD_MOVES) != 0;
 	versions->runs += (parts & WORLD_RUNS) != 0;
 	versions->timeline += (parts & WORLD_EVENTS) != 0;
+	versions->clusters += (parts & WORLD_CLUSTERS) != 0;
 }
 
 static void forget(struct world *world)
@@ -111,6 +112,12 @@ void world_open(struct world *world, const struct options *opt, struct session *
 	session_on_replay_step(ss, on_replay_step, world);
 }
 
+void world_add_watchers(struct world *world, struct watchers *watchers)
+{
+	world->watchers = watchers;
+	world->facts.clusters = watchers_rows(watchers);
+}
+
 void world_close(struct world *world)
 {
 	if (world->ss)
@@ -129,9 +136,9 @@ void world_drive(struct world *world)
 {
 	struct changes ch = session_changes(world->ss);
 
-	if (!world->runner)
-		return;
-	if (runner_update(world->runner, &ch))
+	if (world->watchers && watchers_update(world->watchers))
+		note_change(world, WORLD_CLUSTERS);
+	if (world->runner && runner_update(world->runner, &ch))
 		note_change(world, WORLD_RUNS);
 }
 

@@ -9,6 +9,7 @@
 #include "core/cluster/unlisted.h"
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
+#include "view/overview/cause_titles.h"
 #include "view/overview/overview_views.h"
 
 enum {
@@ -53,16 +54,21 @@ static void add_failure(struct health_report *report, const char *why, struct ar
 	*finding = (struct health_finding){ .count = 1, .text = why };
 }
 
-static struct health_report report_of(const struct batch_job *job)
+static struct health_input input_of(const struct batch_job *job)
 {
 	const struct world_facts *world = &job->world.facts;
+
+	return (struct health_input){ job->cl, world->policy, world->problems, world->deletions,
+		world->moves, problems_throttles_of(world->problems, job->cl)->n_leftover,
+		unlisted_total(job->cl), world->runs };
+}
+
+static struct health_report report_of(const struct batch_job *job)
+{
 	struct health_report report = { .headline = HEADLINE_UNKNOWN, .of[HEALTH_STALE].count = 1 };
 
 	if (job->cl) {
-		struct health_input in = { job->cl, world->policy, world->problems,
-			world->deletions, world->moves,
-			problems_throttles_of(world->problems, job->cl)->n_leftover,
-			unlisted_total(job->cl), world->runs };
+		struct health_input in = input_of(job);
 
 		report = health_report_of(&in, job->ar);
 	}
@@ -136,17 +142,42 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 	view_free(&view);
 }
 
+/* The lines below the cluster's own, if there are several clusters. */
+static json_t *causes_of(struct batch_job *job, const struct status_answer *answer)
+{
+	const struct health_report *report = &answer->report;
+	json_t *causes = json_array();
+
+	if (!job->cl)
+		return causes;
+	struct health_input in = input_of(job);
+	struct cause_titles titles = cause_titles_of(&job->world.facts, &in, report, job->ar);
+
+	for (size_t i = 0; i < titles.n; i++)
+		json_push(causes, json_text(titles.v[i].text));
+	for (enum health_kind kind = HEALTH_GROUP_LOSING_DATA; kind < HEALTH_KINDS; kind++)
+		if (report->of[kind].count > 0)
+			json_push(causes, json_text(report->of[kind].text));
+	for (size_t i = 0; answer->duties && i < answer->duties->n; i++)
+		json_push(causes,
+			json_text(arena_printf(job->ar, "To do: %s", answer->duties->v[i].title)));
+	return causes;
+}
+
 static void put_rest(void *ctx, struct printer *pr)
 {
 	const struct status_job *status = ctx;
 	struct batch_job *job = status->job;
 
-	if (job->opt->output == OUTPUT_TABLE)
+	if (job->opt->role == ROLE_STATUS)
+		print_json(pr, ",\"part\":",
+			status_part(&status->answer, causes_of(job, &status->answer)));
+	else if (job->opt->output == OUTPUT_TABLE)
 		put_text(&pr->text, job, &status->answer);
 	else if (job->opt->output == OUTPUT_NAGIOS)
 		status_put_nagios(&pr->text, &status->answer);
 	else if (job->opt->output == OUTPUT_PROMETHEUS)
-		status_put_prometheus(&pr->text, &status->answer);
+		status_put_gauges(&pr->text, status_gauges(&status->answer));
 }
 
 static bool check_usage(const struct batch_job *job, struct err *err)

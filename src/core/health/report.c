@@ -579,6 +579,18 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 	return report;
 }
 
+bool health_is_critical(const struct health_report *report)
+{
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
+		const struct health_finding *found = &report->of[kind];
+
+		if (found->is_critical ||
+			(found->count > 0 && kinds[kind].level == HEALTH_CRITICAL))
+			return true;
+	}
+	return false;
+}
+
 bool health_is_current(const struct health_report *report, enum health_kind kind)
 {
 	return report->of[HEALTH_STALE].count == 0 || kind == HEALTH_STALE ||

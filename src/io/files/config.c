@@ -30,6 +30,7 @@ static const struct key {
 	{ "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
 	{ "log-dir-size", TEXTS, 0, 0 }, { "max-fill", TEXT, 0, 0 }, { "runs-dir", FILE_NAME, 0, 0 },
 	{ "proxy", TEXT, 0, 0 }, { "map-address", TEXTS, 0, 0 }, { "zk-tls-config-file", FILE_NAME, 0, 0 }, { "zk-proxy", TEXT, 0, 0 },
+	{ "watch", YES_NO, 0, 0 },
 };
 enum { KEYS = sizeof(keys) / sizeof(keys[0]) };
 
@@ -95,6 +96,8 @@ static bool begin_profile(struct config_reader *rd, size_t at, const char *name)
 	if (cf->n_names == CONFIG_PROFILES_MAX)
 		return refuse(rd, at, "more than %d profiles", CONFIG_PROFILES_MAX);
 	cf->names = mem_realloc_array(cf->names, cf->n_names + 1, sizeof(*cf->names));
+	cf->is_watched = mem_realloc_array(cf->is_watched, cf->n_names + 1, sizeof(*cf->is_watched));
+	cf->is_watched[cf->n_names] = true;
 	cf->names[cf->n_names++] = mem_strdup(name);
 	rd->is_wanted = rd->wanted != NULL && strcmp(rd->wanted, name) == 0;
 	if (rd->is_wanted)
@@ -272,6 +275,8 @@ static bool take_value(struct config_reader *rd, const struct key *key, size_t k
 	*set_in = rd->number;
 	if (!check_kind(rd, key, at, text))
 		return false;
+	if (str_same(key->name, "watch"))
+		rd->cf->is_watched[rd->cf->n_names - 1] = str_same(text, "yes");
 	if (rd->is_wanted)
 		keep_value(rd, key, at, text);
 	return true;
@@ -395,6 +400,7 @@ void config_fini(struct config *cf)
 		mem_free(&cf->names[i]);
 	mem_free(&cf->v);
 	mem_free(&cf->names);
+	mem_free(&cf->is_watched);
 	mem_free(&cf->profile);
 	mem_free(&cf->file);
 	*cf = (struct config){ 0 };

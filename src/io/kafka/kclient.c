@@ -21,6 +21,7 @@
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/net/net.h"
+#include "io/shared_logins.h"
 #include "kclient_parts.h"
 #include "steps.h"
 
@@ -163,6 +164,7 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 			    : schedule_deadline(kc->polls, kc->now);
 	watch_fd(kc, (struct pollfd){ .fd = kc->wake, .events = POLLIN }, NULL);
 	klinks_watch(kc);
+	kclient_wake_at(kc, kc->login_recheck);
 	if (kc->write)
 		kafka_write_watch(kc->write);
 	guarded_watch(kc->guard);
@@ -288,6 +290,8 @@ static void copy_options(struct kclient *kc, const struct kclient_options *opt)
 	kc->times = opt->times  ? *opt->times
 		: opt->is_alone ? poll_times_alone()
 				: poll_times_usual();
+	if (shared_logins_are_joined())
+		kc->times.login_first = SHARED_LOGIN_PAUSE_MS;
 	kc->client_id = mem_strdup_or_null(client_id);
 	for (size_t i = 0; i < opt->n_bootstrap; i++)
 		address_list_add(&kc->bootstrap, schedule_bootstrap_id(i), opt->bootstrap[i].host,

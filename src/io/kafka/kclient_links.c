@@ -214,8 +214,7 @@ static void tell_failed(struct klink *ln)
 	kasks_give_up(ln->kc, ln, given_up);
 }
 
-/* They would be refused, too, and each refusal counts. */
-static void hold_links(struct kclient *kc, const struct klink *except, int32_t refuser, const struct err *why)
+void klinks_hold(struct kclient *kc, const struct klink *except, int32_t refuser, const struct err *why)
 {
 	for (size_t i = 0; i < kc->n_links; i++) {
 		struct klink *other = kc->links[i];
@@ -255,7 +254,7 @@ void klinks_take_failure(struct kclient *kc, const struct kconn *conn, const str
 	if (!kconn_is_login_refused(conn))
 		return;
 	klogin_hold(kc, why);
-	hold_links(kc, NULL, kconn_broker(conn), why);
+	klinks_hold(kc, NULL, kconn_broker(conn), why);
 }
 
 static void on_failure(struct klink *ln, const struct err *err)
@@ -289,7 +288,7 @@ static void on_failure(struct klink *ln, const struct err *err)
 	kasks_note(kc, err);
 	plan_retry(ln);
 	if (is_login && klogin_refused(ln))
-		hold_links(kc, ln, ln->id, &ln->err);
+		klinks_hold(kc, ln, ln->id, &ln->err);
 	tell_failed(ln);
 }
 

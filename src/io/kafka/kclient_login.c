@@ -4,12 +4,14 @@
  * few. So while no connection is logged in, each login waits for the answer to the one before,
  * and the first refusal ends that for all of them: the next one tries after 5 minutes, then 10, up
  * to an hour, or when the user asks (kclient_retry). While other brokers accept the login, only the
- * one that refuses it waits so long.
+ * one that refuses it waits so long. With several clusters, io/shared_logins extends these
+ * turns to all processes.
  */
 #include "base/str.h"
 #include "base/units.h"
 #include "core/settings/client_config.h"
 #include "core/cluster/event.h"
+#include "io/shared_logins.h"
 #include "io/token/token.h"
 #include "kclient_parts.h"
 #include "kconn.h"
@@ -30,19 +32,56 @@ static bool is_any_up(const struct kclient *kc, const struct klink *except)
 	return false;
 }
 
+static void set_refused(struct kclient *kc, const struct err *err)
+{
+	pthread_mutex_lock(&kc->lock);
+	kc->refused = err ? *err : (struct err){ 0 };
+	pthread_mutex_unlock(&kc->lock);
+}
+
+static void pause_logins(struct kclient *kc, const struct err *why)
+{
+	kc->login_wait = dur_doubled(kc->login_wait, kc->times.login_first, kc->times.login_most);
+	kc->next_login = (mono_ms){ kc->now.ms + kc->login_wait };
+	kc->is_login_proven = false;
+	set_refused(kc, why);
+}
+
+static bool has_shared_turn(struct kclient *kc)
+{
+	struct err why = { 0 };
+	enum login_turn turn = shared_login_take_turn(&kc->opt.config->login, &why);
+
+	if (turn == LOGIN_MUST_WAIT)
+		kc->login_recheck = (mono_ms){ kc->now.ms + SHARED_LOGIN_RECHECK_MS };
+	if (turn == LOGIN_IS_PAUSED) {
+		pause_logins(kc, &why);
+		kasks_note(kc, &why);
+		klinks_hold(kc, NULL, BROKER_NONE, &why);
+	}
+	kc->has_shared_turn = turn == LOGIN_MAY_TRY;
+	return kc->has_shared_turn;
+}
+
 void klogin_turn(struct kclient *kc, struct kconn *write)
 {
 	bool is_safe = kc->is_login_proven && is_any_up(kc, NULL), is_taken = write && kconn_has_turn(write);
 
 	for (size_t i = 0; i < kc->n_links; i++)
 		is_taken |= kc->links[i]->conn && kconn_has_turn(kc->links[i]->conn);
+	if (kc->has_shared_turn && !is_taken)
+		shared_login_undecided(&kc->opt.config->login);
+	kc->has_shared_turn &= is_taken;
+	kc->login_recheck = (mono_ms){ 0 };
 	for (size_t i = 0; i <= kc->n_links && (is_safe || !is_taken); i++) {
 		struct kconn *conn = i == 0 ? write : kc->links[i - 1]->conn;
 
-		if (conn && kconn_awaits_turn(conn)) {
-			kconn_give_turn(conn, kc->now);
-			is_taken = true;
-		}
+		if (!conn || !kconn_awaits_turn(conn))
+			continue;
+		if (!is_safe && !has_shared_turn(kc))
+			break;
+		kconn_give_turn(conn, kc->now);
+		is_taken = true;
 	}
 	atomic_store(&kc->is_login_open, is_taken && !kc->is_login_proven);
 }
@@ -56,13 +95,6 @@ bool klogin_may_try(const struct kclient *kc, int32_t broker, struct err *err)
 	if (ln && ln->login_wait > 0 && kc->now.ms < ln->retry_at.ms)
 		return err_set(err, ERR_REFUSED, "%s", ln->err.text);
 	return true;
-}
-
-static void set_refused(struct kclient *kc, const struct err *err)
-{
-	pthread_mutex_lock(&kc->lock);
-	kc->refused = err ? *err : (struct err){ 0 };
-	pthread_mutex_unlock(&kc->lock);
 }
 
 bool kclient_is_login_refused(struct kclient *kc, struct err *err)
@@ -80,6 +112,7 @@ bool kclient_is_login_refused(struct kclient *kc, struct err *err)
 void klogin_accepted(struct kclient *kc)
 {
 	set_refused(kc, NULL);
+	shared_login_accepted(&kc->opt.config->login);
 	atomic_store(&kc->is_login_open, false);
 	kc->is_login_proven = true;
 	kc->login_wait = 0;
@@ -87,10 +120,12 @@ void klogin_accepted(struct kclient *kc)
 
 void klogin_hold(struct kclient *kc, const struct err *why)
 {
-	kc->login_wait = dur_doubled(kc->login_wait, kc->times.login_first, kc->times.login_most);
-	kc->next_login = (mono_ms){ kc->now.ms + kc->login_wait };
-	kc->is_login_proven = false;
-	set_refused(kc, why);
+	const struct client_login *login = &kc->opt.config->login;
+
+	/* A token server counts the failures of its own login, and not those of its tokens. */
+	if (!login->server.name)
+		shared_login_refused(login, why);
+	pause_logins(kc, why);
 }
 
 bool klogin_refused(struct klink *ln)

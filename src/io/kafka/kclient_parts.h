@@ -136,6 +136,8 @@ struct kclient {
 	struct err best;          /* of failures so far the one that helps most */
 	bool is_login_proven;     /* a broker has accepted it, and none was alone in refusing it */
 	mono_ms next_login;       /* else none begins before that */
+	mono_ms login_recheck; /* another process has the turn to log in; {0}: no */
+	bool has_shared_turn;
 	dur_ms login_wait;        /* after the last refusal; 0: there was none */
 	atomic_bool is_login_open; /* a login that no broker has accepted yet awaits its answer */
 	atomic_bool wants_retry;  /* kclient_retry was called */
@@ -175,6 +177,8 @@ const struct klink *klinks_find_map(const struct kclient *kc, enum link_map map)
 /* `conn` is not a link, and has failed. If its login was refused, all logins pause, and links that are not up end.
  * If it found the map wrong, its link fails, too. */
 void klinks_take_failure(struct kclient *kc, const struct kconn *conn, const struct err *why);
+/* Fails the links that aren't up. They would be refused too, and each refusal counts. */
+void klinks_hold(struct kclient *kc, const struct klink *except, int32_t refuser, const struct err *why);
 void klinks_watch(struct kclient *kc); /* as kclient_watch */
 void klink_tell(struct klink *ln);
 int32_t klink_broker(const struct klink *ln); /* BROKER_NONE for a bootstrap server */
@@ -220,7 +224,7 @@ mono_ms kasks_silent_at(const struct klink *ln);
 bool kasks_is_behind_answer(const struct kclient *kc, mono_ms sent, mono_ms since);
 /* Sends ApiVersions, unless a poll is open. On KRaft, the answer has the applied offset. */
 void kasks_ping(struct klink *ln);
-/* Calls it so once that time has come. */
+/* Marks the broker as late or silent when kasks_silent_at has passed. */
 void kasks_note_silence(struct klink *ln);
 void kasks_end_silence(struct klink *ln); /* after any answer */
 /* Polls can wait behind a slow request of a round. A ping on the second connection then shows that the broker isn't silent. */

@@ -10,6 +10,7 @@
 #include "base/thread.h"
 #include "decode.h"
 #include "io/clock.h"
+#include "io/shared_logins.h"
 #include "io/token/http.h"
 #include "source.h"
 
@@ -128,6 +129,8 @@ static void fetch_thread(void *arg)
 	if (is_ok && !(token_decode(&token, &err) && check_life(&token, now, &err)))
 		is_ok = err_wrap(&err, "%s", token_origin(&fetch->how));
 	err.causes |= token_causes(&fetch->how);
+	if (err.code == ERR_REFUSED)
+		shared_login_refused(&fetch->how, &err);
 	pthread_mutex_lock(&lock);
 	if (is_ok)
 		keep_token(&token, fetch->now);

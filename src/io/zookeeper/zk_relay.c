@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/thread.h"
 #include "io/clock.h"
+#include "io/shared_logins.h"
 #include "zk_link.h"
 
 enum {
@@ -89,7 +90,7 @@ static bool is_from_this_process(int accepted)
 	return false;
 }
 
-static bool admits(struct zk_relay *relay, int fd)
+static bool admits(struct zk_relay *relay, int fd, size_t server)
 {
 	if (!is_from_this_process(fd)) {
 		if (!relay->has_warned)
@@ -103,7 +104,12 @@ static bool admits(struct zk_relay *relay, int fd)
 		relay->report(relay->ctx, &relay->refusal);
 		return false;
 	}
-	return true;
+	struct zk_relay_report paused = { .server = server, .step = STEP_LOGIN };
+
+	if (shared_login_await_turn(relay->opt->access->login, &paused.err))
+		return true;
+	relay->report(relay->ctx, &paused);
+	return false;
 }
 
 static struct relay_slot *free_slot(struct zk_relay *relay)
@@ -133,7 +139,7 @@ static void accept_connection(struct zk_relay *relay, size_t server)
 
 	if (fd < 0 && (errno == EMFILE || errno == ENFILE))
 		pause_accepting(relay, server);
-	if (fd < 0 || !slot || !admits(relay, fd)) {
+	if (fd < 0 || !slot || !admits(relay, fd, server)) {
 		fd_close(fd);
 		return;
 	}
@@ -147,6 +153,7 @@ static void accept_connection(struct zk_relay *relay, size_t server)
 
 static void pause_logins(struct zk_relay *relay, const struct zk_relay_report *refusal)
 {
+	shared_login_refused(relay->opt->access->login, &refusal->err);
 	relay->refusal = *refusal;
 	relay->login_pause =
 		dur_doubled(relay->login_pause, LOGIN_PAUSE_FIRST_MS, LOGIN_PAUSE_MAX_MS);
@@ -181,6 +188,7 @@ static void run_slot(struct zk_relay *relay, struct relay_slot *slot)
 	if (report.err.causes & BECAUSE_LOGIN_REFUSED)
 		pause_logins(relay, &report);
 	if (has_advanced && report.step == STEP_DONE) {
+		shared_login_accepted(relay->opt->access->login);
 		relay->login_pause = 0;
 		relay->was_login_cut = false;
 	}
@@ -188,8 +196,10 @@ static void run_slot(struct zk_relay *relay, struct relay_slot *slot)
 		relay->report(relay->ctx, &report);
 	if (is_alive)
 		return;
-	if (report.step != STEP_DONE)
+	if (report.step != STEP_DONE) {
+		shared_login_undecided(relay->opt->access->login);
 		relay->listeners[slot->server].failures++;
+	}
 	zk_link_free(&slot->link);
 }
 

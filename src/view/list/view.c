@@ -70,6 +70,7 @@ static void follow_world(struct view *view)
 	view->reasons |= now->moves != view->seen.moves ? VIEW_MOVES : 0;
 	view->reasons |= now->runs != view->seen.runs ? VIEW_RUNS : 0;
 	view->reasons |= now->timeline != view->seen.timeline ? VIEW_EVENTS : 0;
+	view->reasons |= now->clusters != view->seen.clusters ? VIEW_CLUSTERS : 0;
 	view->seen = *now;
 }
 

@@ -3,6 +3,8 @@
 
 #include "base/mem.h"
 #include "core/cluster/health.h"
+#include "core/moves/moves.h"
+#include "core/rates/full_dirs.h"
 
 void view_add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
@@ -71,4 +73,11 @@ void need_offline_logs(struct need_list *needs, const struct cluster *cl)
 {
 	if (topic_count(&cl->totals, PT_OFFLINE) > 0)
 		need_facts(needs, NEED_OFFLINE_LOGS | NEED_LAG);
+}
+
+void view_add_verdict_needs(const struct world_facts *world, struct need_list *needs)
+{
+	full_dirs_add_needs(world->cl, needs);
+	if (moves_totals(world->moves)->n_active > 0)
+		need_add(needs, (struct need){ .asks = ASK_DISKS });
 }

@@ -787,13 +787,33 @@ static void put_duties(struct overview_rows *rows, const struct cause_writer *wr
 				.opens = &duty_page, .arg = "" });
 }
 
+static struct cause_writer writer_of(
+	const struct view *view, const struct health_causes *causes, size_t room)
+{
+	int columns = view->page.width - MARGIN - INDENT;
+
+	return (struct cause_writer){ view, view->cl, view->kept,
+		(size_t)(columns < COLUMNS_MIN ? COLUMNS_MIN : columns), room > 0,
+		first_to_start(view->cl, causes) };
+}
+
+void cause_rows_put_effects(
+	struct overview_rows *rows, const struct view *view, const struct health_causes *causes)
+{
+	struct cause_writer wr = writer_of(view, causes, 0);
+
+	for (size_t i = 0; i < causes->n; i++) {
+		struct cause_text text = texts[causes->v[i].kind](&wr, &causes->v[i]);
+
+		put_title(rows, &wr, &causes->v[i], &text);
+		put_effects(rows, &wr, &causes->v[i]);
+	}
+}
+
 void cause_rows_put(struct overview_rows *rows, const struct view *view,
 	const struct health_causes *causes, size_t room)
 {
-	int columns = view->page.width - MARGIN - INDENT;
-	struct cause_writer wr = { view, view->cl, view->kept,
-		(size_t)(columns < COLUMNS_MIN ? COLUMNS_MIN : columns), room > 0,
-		first_to_start(view->cl, causes) };
+	struct cause_writer wr = writer_of(view, causes, room);
 
 	for (size_t i = 0; i < causes->n; i++) {
 		size_t before = rows->n;

@@ -11,5 +11,8 @@
  * view->kept. */
 void cause_rows_put(struct overview_rows *rows, const struct view *view,
 	const struct health_causes *causes, size_t room);
+/* Only the title and the effects of each cause, without advice. */
+void cause_rows_put_effects(
+	struct overview_rows *rows, const struct view *view, const struct health_causes *causes);
 
 #endif

@@ -9,10 +9,11 @@
 #include "cause_rows.h"
 #include "core/health/report.h"
 #include "core/problems/problems.h"
+#include "core/timeline/timeline.h"
 #include "event_rows.h"
 #include "line_list.h"
+#include "overview_survey.h"
 #include "panes.h"
-#include "recent.h"
 #include "view/groups/group_text.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/polled_text.h"
@@ -24,19 +25,6 @@ enum { NEEDS_ROWS = 9 };
 enum { GROUPS_NAMED = 3 }; /* the pane of groups has the others */
 /* The causes leave room for all counters only if they still get CAUSE_ROWS. */
 enum { CAUSE_ROWS = 15, FEWEST_COUNTER_ROWS = 3, ALL_COUNTER_ROWS = 20 };
-
-struct overview_state {
-	struct overview_rows rows;
-	struct overview_sums sums;
-	struct overview_look look;
-	struct health_report report; /* its texts are in view->kept */
-	struct health_causes causes;
-	const char *recent, *losses; /* for the headline */
-
-	/* Of the pane. */
-	bool needs_person;
-	int n_wanted; /* rows, with all causes */
-};
 
 /* For the text of a counter. A narrow terminal cuts it, because rows are scarce there too. */
 static size_t text_columns(const struct view *view)
@@ -65,53 +53,6 @@ static struct overview_line problem_line(const struct view *view, const struct p
 		.count = "",
 		.text = text,
 		.count_style = CELL_DEGRADED };
-}
-
-static void close_overview(struct view *view)
-{
-	struct overview_state *ov = view->state;
-
-	overview_sums_fini(&ov->sums);
-	health_causes_fini(&ov->causes);
-	line_close(view);
-}
-
-/* The sums follow every change, so that the lines cost little. */
-static bool is_outdated(struct view *view, const struct changes *ch)
-{
-	struct overview_state *ov = view->state;
-
-	overview_sums_update(&ov->sums, view, ch);
-	return view->reasons & VIEW_ANY_CHANGE;
-}
-
-static void find_causes(struct view *view)
-{
-	struct overview_state *ov = view->state;
-	const struct world_facts *world = view->world;
-	struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
-		world->moves, ov->sums.throttles.n_left, ov->sums.n_unlisted, world->runs };
-
-	ov->report = health_report_of(&in, view->kept);
-	health_causes_of(&ov->causes, &ov->sums.causes, &in, &ov->report);
-	ov->rows.n = 0;
-}
-
-static void find_other_problems(struct view *view)
-{
-	size_t n = problems_count(view->world->problems);
-	struct overview_state *ov = view->state;
-
-	ov->look.others = arena_alloc(view->kept, (n + 1) * sizeof(const struct problem *));
-	for (size_t i = 0; i < n; i++) {
-		const struct problem *problem = problems_at(view->world->problems, i);
-		bool is_cause = false;
-
-		for (size_t j = 0; j < ov->causes.n; j++)
-			is_cause |= ov->causes.v[j].problem == problem;
-		if (!is_cause)
-			ov->look.others[ov->look.n_others++] = problem;
-	}
 }
 
 static enum overview_rank rank_of(const struct overview_line *line)
@@ -161,28 +102,13 @@ static size_t room_for_causes(int height, size_t n_problems)
 	return height > FEWEST_COUNTER_ROWS ? (size_t)height - FEWEST_COUNTER_ROWS : 1;
 }
 
-/* Returns the number of counters. */
-static size_t survey(struct view *view, struct overview_line lines[OVERVIEW_LINES_MAX])
-{
-	struct overview_state *ov = view->state;
-
-	find_causes(view);
-	ov->look = overview_look_of(view, &ov->sums);
-	find_other_problems(view);
-	size_t n = overview_lines(&ov->look, LINES_ALL, lines);
-
-	ov->recent = recent_describe(view, lines, n);
-	ov->losses = recent_losses(view);
-	return n;
-}
-
 static size_t count(struct view *view)
 {
 	bool is_limited = view->height > 0 && !line_list_is_text(view) && !*view->qu.text;
 	struct overview_line lines[OVERVIEW_LINES_MAX];
 	struct overview_state *ov = view->state;
 	enum overview_rank least = RANK_EMPTY;
-	size_t n = survey(view, lines), first;
+	size_t n = survey_all(view, lines), first;
 
 	cause_rows_put(&ov->rows, view, &ov->causes,
 		is_limited ? room_for_causes(view->height, ov->look.n_others) : 0);
@@ -205,7 +131,7 @@ static size_t count_causes(struct view *view)
 {
 	struct overview_state *ov = view->state;
 
-	find_causes(view);
+	survey_causes(view);
 	cause_rows_put(&ov->rows, view, &ov->causes, 0);
 	return ov->rows.n;
 }
@@ -421,7 +347,7 @@ static size_t count_needs(struct view *view)
 	struct overview_line lines[OVERVIEW_LINES_MAX];
 	struct overview_state *ov = view->state;
 
-	survey(view, lines);
+	survey_all(view, lines);
 	bool causes_fit = put_needs(view, 0) <= view->height;
 
 	ov->n_wanted = (int)ov->rows.n;
@@ -459,8 +385,8 @@ static const struct view_type needs_pane = {
 	LINE_LIST,
 	.is_dense = true,
 	.state_size = sizeof(struct overview_state),
-	.close = close_overview,
-	.is_outdated = is_outdated,
+	.close = survey_close,
+	.is_outdated = survey_is_outdated,
 	.describe = describe_needs,
 	.lines = lines_of_needs,
 	.count = count_needs,
@@ -480,8 +406,8 @@ const struct view_type overview_page = {
 	.is_dense = true,
 	.panes = panes,
 	.state_size = sizeof(struct overview_state),
-	.close = close_overview,
-	.is_outdated = is_outdated,
+	.close = survey_close,
+	.is_outdated = survey_is_outdated,
 	.describe = describe,
 	.count = count,
 };
@@ -489,8 +415,8 @@ const struct view_type overview_page = {
 const struct view_type cause_page = {
 	LINE_LIST,
 	.state_size = sizeof(struct overview_state),
-	.close = close_overview,
-	.is_outdated = is_outdated,
+	.close = survey_close,
+	.is_outdated = survey_is_outdated,
 	.describe = describe_causes,
 	.count = count_causes,
 };

@@ -3,7 +3,7 @@
 #include "base/array.h"
 #include "view/moves/catch_up_text.h"
 #include "view/runs/run_views.h"
-#include "work.h"
+#include "view/work/work.h"
 
 /* "3 stuck: broker 4 is down" */
 static const char *stuck_text(const struct view *view, const struct progress *pr, size_t n_moves)

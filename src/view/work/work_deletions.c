@@ -6,7 +6,7 @@
 #include "base/array.h"
 #include "view/deletions/deletion_text.h"
 #include "view/deletions/deletion_views.h"
-#include "work.h"
+#include "view/work/work.h"
 
 enum { SINGLE_ROWS_MAX = 3 };
 

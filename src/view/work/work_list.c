@@ -3,7 +3,7 @@
 #include "base/utf8.h"
 #include "core/moves/catch_up.h"
 #include "view/moves/run_text.h"
-#include "work.h"
+#include "view/work/work.h"
 
 enum { COLUMN_KIND, COLUMN_NAME, COLUMN_BAR, COLUMN_AMOUNT, COLUMN_STATUS, COLUMN_MORE, COLUMNS };
 enum { SHORT_BAR = 10, LONG_BAR = 20, LONG_BAR_FROM = 110, NAME_LEAST = 10 };

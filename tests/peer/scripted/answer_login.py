@@ -20,7 +20,7 @@ def authenticate(request):
     if connection.mechanism.startswith("SCRAM"):
         return accepted(scram(connection, message))
     if connection.mechanism == "PLAIN":
-        return accepted()
+        return plain(request, message)
 
     fields = message.decode().split("auth=Bearer ")[1]
     token, *extensions = fields.rstrip("\1").split("\1")
@@ -44,6 +44,15 @@ def accepted(message=b"", session_ms=0):
 
 def refused(reason):
     return pack("h", SASL_AUTHENTICATION_FAILED) + text(reason) + pack("iq", 0, 0)
+
+
+def plain(request, message):
+    _, user, password = message.decode().split("\0")
+    request.log("password", user)
+    if request.cluster.login.password in (None, password):
+        return accepted()
+    request.log("refused-password")
+    return refused("Invalid username or password")
 
 
 def scram(connection, message):

@@ -178,6 +178,7 @@ class Quorum:
 class Login:
     """The brokers accept any token. SCRAM works with the password "secret"."""
     session_ms: int = 0
+    password: str = None  # the only one that PLAIN accepts (default: any)
     once: bool = False  # a second login on a connection is refused
     refusal: str = None  # each token is refused, and quoted as "token" or "decoded"
 

@@ -422,6 +422,7 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"many-percent=5 (default)\n"
 		"group-topics=20 (default)\n"
 		"leftover-minutes=5 (default)\n"
+		"watch=yes (default)\n"
 		"tint= (default)\n");
 	mem_free(&text);
 }

@@ -580,11 +580,35 @@ static void explore_scene(void)
 		explore_driven_runs();
 }
 
+/* No watcher starts, so each row is still connecting. */
+static void explore_clusters(size_t n_profiles)
+{
+	static const struct scene list = { "clusters", .width = 80, .height = 24 };
+	struct options opt = { .is_demo = n_profiles > 0 };
+	struct session *ss = session_new(&opt, NULL, (struct session_ask){ 0 }, NULL);
+	struct profiles profiles;
+
+	scene = &list;
+	assert_true(profiles_read(&opt, &profiles, ar, NULL));
+	profiles.n = n_profiles;
+	console_init_list(&co, ss, &opt, watchers_new(&opt, &profiles, NULL, NULL));
+	co.width = scene->width;
+	co.height = scene->height;
+	settle();
+	explore();
+}
+
 static void each_hint_and_each_entry_of_the_menu_works_where_it_appears(void **state)
 {
 	for (scene = scenes; scene < scenes + sizeof(scenes) / sizeof(*scenes); scene++) {
 		if (attempt("start")) {
 			explore_scene();
+			_exit(0);
+		}
+	}
+	for (size_t n_profiles = 0; n_profiles <= 1; n_profiles++) {
+		if (attempt("clusters")) {
+			explore_clusters(n_profiles);
 			_exit(0);
 		}
 	}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Names the built-in recordings. */
+#include "app/demo.h"
+
+#include "base/str.h"
+
+extern const char demo_trace_shop[];
+
+const struct demo_cluster demo_clusters[DEMO_CLUSTERS] = {
+	/* By then, it has rates, groups and work in progress, so no pane is empty. */
+	{ .name = "shop", .trace = demo_trace_shop, .start = 17000 },
+};
+
+const struct demo_cluster *demo_cluster_named(const char *name)
+{
+	for (size_t i = 0; i < DEMO_CLUSTERS; i++)
+		if (str_same(demo_clusters[i].name, name))
+			return &demo_clusters[i];
+	return NULL;
+}
