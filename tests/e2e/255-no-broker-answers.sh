@@ -24,7 +24,7 @@ err() { cat "$scratch/err"; }
 
 "$KAFOPS" dirs --bootstrap-server 127.0.0.1:1 2>"$scratch/err"
 is 'nobody there is status 5, and one sentence says why' "$?,$(err)" \
-    '5,kafops: brokers: 127.0.0.1:1: connection refused: nothing listens on this port'
+    '5,kafops: brokers: bootstrap server: 127.0.0.1:1: connection refused: nothing listens on this port'
 why=$(err) why=${why#kafops: brokers: }
 for command in topics describe 'dirs --replicas'; do
     # shellcheck disable=SC2086  # words
@@ -40,6 +40,6 @@ fake_server silent
 run describe --bootstrap-server "127.0.0.1:$server_port" --timeout 12s
 # Three quarters of 12 s for one broker, so that a command has the rest to say so.
 is 'a broker that says nothing is named' "$status,$(err)" \
-    "5,kafops: brokers: 127.0.0.1:$server_port: timed out: no answer to ApiVersions within 9s"
+    "5,kafops: brokers: bootstrap server: 127.0.0.1:$server_port: timed out: no answer to ApiVersions within 9s"
 ok '... within --timeout' in_time 'the sentence' "$took" 12000
 done_testing

@@ -71,7 +71,7 @@ fails()
     reach "$@"
     status=$?
     [ "$status" = 5 ] && [ "$(wc -l <"$scratch/err")" = 1 ] &&
-        grep -Eq -- "^kafops: brokers: localhost:[0-9]+: $pattern" "$scratch/err" && return
+        grep -Eq -- "^kafops: brokers: bootstrap server: localhost:[0-9]+: $pattern" "$scratch/err" && return
     diag "status $status, wanted: $pattern"
     diag <"$scratch/err"
     return 1

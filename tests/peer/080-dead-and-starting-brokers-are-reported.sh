@@ -27,7 +27,7 @@ ok 'the overview calls no dead broker up' wait_text -E 'Brokers +\?/2 +no broker
 ok '--watch reports that its data is stale' poll grep -q 'the data may be old' "$scratch/watch.log"
 wait "$limited"
 is '... and ends with 5 if it is still stale after --for' $? 5
-poll grep -q 'kclient: 127.*closed' "$scratch/console.log"
+poll grep -q 'bootstrap server.*closed' "$scratch/console.log"
 is 'brokers that have answered are not suspected of TLS' "$(grep -c TLS "$scratch/console.log")" 0
 
 state empty-cache

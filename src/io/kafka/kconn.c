@@ -26,16 +26,14 @@ enum { REQUEST_MAX_BYTES = 16 * 1024 * 1024 };
 
 /* ---- failing -------------------------------------------------------------------------- */
 
-/* kc->err is set. It is wrapped with the address, unless the map is wrong, and then with the name.
- * The address names a bootstrap server well enough. */
+/* kc->err is set. It is wrapped with the address, unless the map is wrong, and then with the name. */
 static void failed(struct kconn *kc)
 {
 	if (kc->map == LINK_MAP_WRONG)
 		kconn_check_explain(kc);
 	else if (!(kc->err.causes & BECAUSE_CONNECTION))
 		err_wrap(&kc->err, "%s", net_name(kc->net));
-	if (kc->where.broker != BROKER_NONE || kc->map == LINK_MAP_WRONG)
-		err_wrap(&kc->err, "%s", kc->name);
+	err_wrap(&kc->err, "%s", kc->name);
 	kc->state = KCONN_FAILED;
 	net_free(&kc->net);
 	sasl_first_end(&kc->first);

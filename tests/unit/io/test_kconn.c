@@ -444,7 +444,7 @@ static void a_refused_connection_names_broker_and_address(void **state)
 	err_init(&ca.err);
 	while (step(&ca))
 		;
-	(void)str_printf(whole, sizeof(whole), "127.0.0.1:%d: connection refused: nothing listens on this port", run.port);
+	(void)str_printf(whole, sizeof(whole), "bootstrap server: 127.0.0.1:%d: connection refused: nothing listens on this port", run.port);
 	assert_string_equal(ca.err.text, whole);
 	kconn_free(&ca.kc);
 }
