@@ -54,6 +54,7 @@ demo_trace.c: $(demo_traces)
 # The newest Kafka with ZooKeeper also reports the size of its disks.
 update-demo:
 	$(srcdir)/scripts/demo --kafka 3.9.1 --record $(srcdir)/src/app/demo/shop.trace
+	KAFOPS=$(abs_builddir)/kafops $(srcdir)/scripts/demo-clusters $(srcdir)/src/app/demo
 	$(MAKE) $(AM_MAKEFLAGS) update-pictures
 update-pictures: kafops$(EXEEXT)
 	KAFOPS=$(abs_builddir)/kafops $(srcdir)/scripts/pictures $(srcdir)/pictures

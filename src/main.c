@@ -65,8 +65,7 @@ static bool check_console(const struct options *opt, const struct reach *reach, 
 	if (opt->has_zookeeper || has_brokers)
 		return true;
 	if (opt->cluster != NULL)
-		return err_set(err, ERR_USAGE, "the profile %s has no servers. Write bootstrap-server = kafka1:9092 or zookeeper = zk1:2181,zk2:2181/kafka into %s",
-			opt->cluster, opt->config.file);
+		return options_explain_empty_profile(opt, err);
 	options_profiles_text(opt, profiles, sizeof(profiles));
 	if (profiles[0] == '\0')
 		str_printf(profiles, sizeof(profiles), ". Without a cluster, try: kafops demo");
@@ -135,6 +134,7 @@ static int run_watcher(const struct options *opt, struct reach *reach)
 		return batch_give_up(opt, err.text, EXIT_FAILED);
 	exit_unblock();
 	status = batch_watch_cluster(opt, ss);
+	child_kill(); /* the list may kill this process while it waits for a token */
 	session_free(&ss);
 	return status;
 }

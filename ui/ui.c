@@ -349,7 +349,7 @@ static void ui_say_unanswered(const struct console *co)
 			co->world.op.change->cm->ops->name, record_id_text(id, co->world.op.change->id), co->world.op.change->cm->ops->view);
 }
 
-/* NULL: --view names none, and the user has been told. */
+/* NULL: --view names no view. The error has been printed. */
 static const struct tab *ui_first_view(const struct options *opt)
 {
 	const struct tab *first = tab_named(opt->view ? opt->view : "overview");

@@ -157,6 +157,8 @@ bool options_for_profile(const struct options *parent, const char *profile, enum
 void options_choose_demo(struct options *opt);
 /* "; or --cluster NAME: there is prod-eu and test" for who named no cluster; "" when there is no file of profiles. */
 void options_profiles_text(const struct options *opt, char *out, size_t size);
+/* Returns false. */
+bool options_explain_empty_profile(const struct options *opt, struct err *err);
 /* The i-th thing about profile and environment that the operator should know, a sentence; false behind the last. */
 bool options_note(const struct options *opt, size_t i, char *out, size_t size);
 /* With its dashes. */

@@ -24,9 +24,8 @@ struct status_answer {
 const char *status_level_name(enum health_level level); /* "ok" */
 json_t *status_item(const struct status_answer *answer);
 void status_put_nagios(struct strbuf *out, const struct status_answer *answer);
-/* The parts of that line: "KAFOPS OK - ", the findings, and the kinds that thresholds ignore. */
+/* The parts of that line: "KAFOPS OK - ", and the kinds that thresholds ignore. */
 void status_put_plugin_level(struct strbuf *out, enum health_level level);
-void status_put_reasons(struct strbuf *out, const struct status_answer *answer);
 void status_put_ignored(struct strbuf *out, const struct thresholds *th);
 /* For Prometheus: a new object with each gauge's head as the key, and its samples as the text. */
 json_t *status_gauges(const struct status_answer *answer);

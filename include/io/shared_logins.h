@@ -9,6 +9,8 @@
 #ifndef IO_SHARED_LOGINS_H
 #define IO_SHARED_LOGINS_H
 
+#include "base/units.h"
+
 struct client_login;
 struct err;
 
@@ -28,10 +30,11 @@ bool shared_logins_are_joined(void);
 /* The last request for a turn was denied, because another cluster has refused the login. */
 bool shared_logins_await_other(void);
 
-/* With LOGIN_IS_PAUSED, `why` has the refusal. */
-enum login_turn shared_login_take_turn(const struct client_login *login, struct err *why);
-/* The same for a thread that may wait. False: the login is paused. */
-bool shared_login_await_turn(const struct client_login *login, struct err *why);
+/* A connection that was slow gets a longer turn. With LOGIN_IS_PAUSED, `why` has the refusal. */
+enum login_turn shared_login_take_turn(
+	const struct client_login *login, dur_ms connect_time, struct err *why);
+/* Takes no turn. */
+bool shared_login_is_paused(const struct client_login *login, struct err *why);
 
 /* Each of these ends the turn. */
 void shared_login_accepted(const struct client_login *login);

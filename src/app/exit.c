@@ -56,6 +56,8 @@ static void handle(int sig, void (*fn)(int), int flags)
 	struct sigaction sa = { .sa_handler = fn, .sa_flags = flags };
 
 	sigemptyset(&sa.sa_mask);
+	/* The parent passes on a signal that this process may also get. That copy must come second. */
+	sigaddset(&sa.sa_mask, SIGRTMIN);
 	sigaction(sig, &sa, NULL);
 }
 

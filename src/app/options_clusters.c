@@ -76,7 +76,7 @@ static bool check_several(const struct options *opt, struct err *err)
 		given = first_given(opt, of_one_cluster);
 	if (given)
 		return err_set(err, ERR_USAGE,
-			"%s is for one cluster. Name one with --cluster NAME, or leave %s out",
+			"%s is for one cluster. Name a cluster with --cluster NAME, or remove %s",
 			given, given);
 	return true;
 }

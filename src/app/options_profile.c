@@ -148,10 +148,17 @@ void options_profiles_text(const struct options *opt, char *out, size_t size)
 	if (config_read(file, NULL, &cf, NULL)) {
 		put_names(&cf, &text);
 		if (cf.n_names > 0)
-			str_printf(out, size, ". Or name a profile with --cluster NAME: %s", text.s);
+			str_printf(out, size, ". Or %sname a profile with --cluster NAME: %s",
+				str_same(opt->command, "status") ? "write --all-clusters, or " : "", text.s);
 		config_fini(&cf);
 	}
 	mem_free(&file);
+}
+
+bool options_explain_empty_profile(const struct options *opt, struct err *err)
+{
+	return err_set(err, ERR_USAGE, "the profile %s has no servers. Write bootstrap-server = kafka1:9092 or zookeeper = zk1:2181,zk2:2181/kafka into %s",
+		opt->cluster, opt->config.file);
 }
 
 /* A variable that is set for good may have been meant for another cluster. */

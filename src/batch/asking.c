@@ -34,6 +34,8 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	if (opt->from == FROM_ZOOKEEPER && !opt->has_zookeeper)
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka");
 	if (!opt->has_zookeeper && !has_bootstrap(reach)) {
+		if (opt->cluster != NULL)
+			return options_explain_empty_profile(opt, err);
 		options_profiles_text(opt, profiles, sizeof(profiles));
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka, or --bootstrap-server kafka1:9092%s", profiles);
 	}

@@ -115,7 +115,7 @@ static void put_performance(
 }
 
 /* Of the smaller findings, the line names what is unchecked, and what a threshold raises. */
-void status_put_reasons(struct strbuf *out, const struct status_answer *answer)
+static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 {
 	bool is_healthy = headline_is_working(answer->report.headline);
 	const char *separator = is_healthy ? "" : ", ";
@@ -187,7 +187,7 @@ void status_put_plugin_level(struct strbuf *out, enum health_level level)
 void status_put_nagios(struct strbuf *out, const struct status_answer *answer)
 {
 	status_put_plugin_level(out, answer->level);
-	status_put_reasons(out, answer);
+	put_reasons(out, answer);
 	status_put_ignored(out, answer->thresholds);
 	strbuf_put(out, " |");
 	put_performance(out, answer, HEALTH_UNDER_REPLICATED);
@@ -372,7 +372,7 @@ json_t *status_part(const struct status_answer *answer, json_t *causes)
 	json_t *part = json_object();
 	SCOPED_STRBUF(reasons);
 
-	status_put_reasons(&reasons, answer);
+	put_reasons(&reasons, answer);
 	json_put(part, "level", json_integer(answer->level));
 	json_put(part, "headline", json_text(headline_word(answer->report.headline)));
 	json_put(part, "summary", json_text(answer->report.summary));

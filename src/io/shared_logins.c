@@ -3,7 +3,6 @@
 #include "io/shared_logins.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdatomic.h>
 #include <sys/mman.h>
 
@@ -15,8 +14,10 @@
 #include "io/clock.h"
 
 enum {
-	SLOTS = 8192,  /* each profile needs up to four */
-	TURN_MS = 3000 /* then a login that hangs lets the next process try */
+	SLOTS = 8192, /* each profile needs up to four */
+	/* After its turn, a login that hangs lets the next process try. */
+	TURN_MS = 3000,
+	TURN_TIMES_CONNECT = 4
 };
 
 /* Each login has a slot, and another one for each profile that uses it. */
@@ -125,7 +126,21 @@ static bool is_paused(const struct login_slot *slot, mono_ms now, struct err *wh
 	return true;
 }
 
-enum login_turn shared_login_take_turn(const struct client_login *login, struct err *why)
+bool shared_login_is_paused(const struct client_login *login, struct err *why)
+{
+	struct login_slots slots = slots_of(login);
+	mono_ms now = clock_mono();
+
+	if (!slots.all)
+		return false;
+	if (is_paused(slots.own, now, why))
+		return true;
+	logins.awaits_other = is_paused(slots.all, now, why);
+	return logins.awaits_other;
+}
+
+enum login_turn shared_login_take_turn(
+	const struct client_login *login, dur_ms connect_time, struct err *why)
 {
 	struct login_slots slots = slots_of(login);
 
@@ -134,29 +149,17 @@ enum login_turn shared_login_take_turn(const struct client_login *login, struct 
 	/* The turn is read first, because a refusal is noted before the turn ends. */
 	int64_t turn_ends = slots.all->turn_ends;
 	mono_ms now = clock_mono();
+	int64_t own_end = now.ms + TURN_MS + TURN_TIMES_CONNECT * connect_time;
 
-	if (is_paused(slots.own, now, why))
-		return LOGIN_IS_PAUSED;
-	logins.awaits_other = is_paused(slots.all, now, why);
-	if (logins.awaits_other)
+	if (shared_login_is_paused(login, why))
 		return LOGIN_IS_PAUSED;
 	if (slots.all->is_accepted || slots.own->turn_ends > now.ms)
 		return LOGIN_MAY_TRY;
 	if (turn_ends > now.ms ||
-		!atomic_compare_exchange_strong(
-			&slots.all->turn_ends, &turn_ends, now.ms + TURN_MS))
+		!atomic_compare_exchange_strong(&slots.all->turn_ends, &turn_ends, own_end))
 		return LOGIN_MUST_WAIT;
-	slots.own->turn_ends = now.ms + TURN_MS;
+	slots.own->turn_ends = own_end;
 	return LOGIN_MAY_TRY;
-}
-
-bool shared_login_await_turn(const struct client_login *login, struct err *why)
-{
-	enum login_turn turn;
-
-	while ((turn = shared_login_take_turn(login, why)) == LOGIN_MUST_WAIT)
-		poll(NULL, 0, SHARED_LOGIN_RECHECK_MS);
-	return turn == LOGIN_MAY_TRY;
 }
 
 /* The end moves into the past, and never back to a value that another process has read. */
@@ -195,7 +198,7 @@ void shared_login_refused(const struct client_login *login, const struct err *wh
 	slots.own->is_accepted = false;
 	if (is_wrong_for_all) {
 		str_printf(slots.all->refusal, sizeof(slots.all->refusal),
-			"not tried, because the same login was refused for %s", logins.profile);
+			"not tried, because %s refused the same login", logins.profile);
 		slots.all->refused_at = at;
 		slots.all->is_accepted = false;
 	}

@@ -42,6 +42,7 @@ wait_row old 'UNHEALTHY +1/2 .* Broker 2 .* is down'
 must in_old sandbox kafka topics --delete --topic scrap
 ok 'a waiting deletion appears with its cluster' wait_text 'It blocks the deletion of scrap.'
 ok '... whose row is the first' cursor_is old
+is '... and the list saves nothing about it' "$(find "$XDG_STATE_HOME" -path '*/memory/*' | wc -l)" 0
 ok '... and the rows agree with status' poll eval 'agrees new && agrees old'
 is 'status has both' "$(several --all-clusters --json | jq -c '[.items[] | .cluster, .status]')" \
     '["old","critical","new","ok"]'

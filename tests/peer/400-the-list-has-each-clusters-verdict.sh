@@ -49,7 +49,11 @@ ok 'the list is back at once' wait_list
 ok '... with its cursor' cursor_is twin
 ok '... and its filter' screen_has /healthy/
 
-keys ':cluster ga' Tab
+profile payments-production-eu-central-1-primary 'watch = no'
+profile payments-production-eu-central-1-standby 'watch = no'
+keys ':cluster pay' Tab
+ok 'Tab shows where long names differ' screen_has '...primary ...standby'
+keys Escape ':cluster ga' Tab
 ok 'Tab completes the name of a profile' screen_has ':cluster gamma'
 send Enter
 ok ':cluster opens a profile with watch = no' wait_console gamma
@@ -59,6 +63,7 @@ send ':cluster beta' Enter
 ok ':cluster goes from one cluster to another' wait_console beta
 send :clusters Enter
 wait_list
+must has_watchers 3
 mapfile -t pids < <(watchers)
 keys q
 ok 'q ends the list' ended_with 0
@@ -79,4 +84,13 @@ is '... still without a watcher' "$(watchers | wc -l)" 0
 ok '... and then q quits' screen_has 'q quit'
 send :clusters Enter
 ok '... and :clusters lists all profiles' wait_row beta UNHEALTHY
+
+profile broken "bootstrap-server = $(address_of alpha)" 'command-config = missing.properties'
+: >"$scratch/beta/requests"
+list_start --cluster alpha
+wait_console alpha
+send ':cluster broken' Enter
+ok 'without the list, a console that fails ends kafops' poll console_has_ended
+ok '... with the reason' stderr_has missing.properties
+is '... and connects to no other cluster' "$(wc -l <"$scratch/beta/requests")" 0
 done_testing

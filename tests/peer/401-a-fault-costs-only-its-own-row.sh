@@ -16,6 +16,7 @@ cluster_with mute '{faults: {all: {hold: true}}}'
 cluster_with down '{brokers: {"*": {up: false}}}'
 profile other "bootstrap-server = $(address_of good)" 'cluster-id = id-other'
 profile empty 'tint = red'
+profile no-zk 'zookeeper = 127.0.0.1:1'
 profile typo 'bootstrap-server = kafka1:port'
 mkfifo "$scratch/fifo.pem"
 exec 9<>"$scratch/fifo.pem" # a writer that never writes
@@ -26,16 +27,17 @@ with_settings token security.protocol=SASL_PLAINTEXT sasl.mechanism=OAUTHBEARER 
 
 list_start 200x30
 ok 'the good cluster has its verdict' wait_row good HEALTHY
-ok 'a cluster that is down is unknown' wait_row down 'UNKNOWN .* closed the connection'
+ok 'a cluster that is down is unknown' wait_row down 'UNKNOWN[ ?]+127.0.0.1:[0-9]+: the server closed the connection'
 ok 'a cluster that never answers is unknown' wait_row mute 'UNKNOWN .*no answer'
+ok "ZooKeeper's error is named" wait_row no-zk 'UNKNOWN .* ZooKeeper .*refused'
 ok 'another id is named' wait_row other 'UNKNOWN .* WRONG CLUSTER'
 ok 'a profile without servers is named' wait_row empty 'UNKNOWN .* has no servers'
 ok 'a bad value is named with its line' wait_row typo 'UNKNOWN .* line [0-9]+'
 ok 'a missing key store is named' wait_row no-store 'UNKNOWN .*missing.pem'
-ok 'a key store that never opens is named' wait_row fifo "UNKNOWN .* didn't open within"
+ok 'a key store that never opens is named' wait_row fifo "UNKNOWN .* can't read the settings or key stores within"
 ok 'a token command gets no terminal' poll test -e "$scratch/no-tty"
 ok '... and is named if it hangs' wait_row token 'UNKNOWN .*(token|command)'
-ok 'meanwhile, the good cluster has stayed healthy' screen_has -E '^ +8 UNKNOWN +1 healthy'
+ok 'meanwhile, the good cluster has stayed healthy' screen_has -E '^ +9 UNKNOWN +1 healthy'
 keys /no-store Enter
 send Enter
 ok 'a console that fails leads back to the list, with the reason' wait_message -E 'no-store: .*missing.pem'
@@ -44,6 +46,8 @@ keys Escape
 ok 'a cluster that returns is healthy' wait_row down HEALTHY
 given_in down '{brokers: {"*": {up: false}}}'
 ok '... and when it is lost again, its row has an age' wait_row down 'UNKNOWN .* [0-9]+s old: '
+keys /down Enter
+ok '... and its pane has the error' wait_text -E '^  .*127.0.0.1:[0-9]+: '
 
 mapfile -t pids < <(watchers)
 poll eval "! process_has_ended \$(cat $scratch/sleeper)"
@@ -59,7 +63,7 @@ ok 'the row of a suspended watcher is unknown, with an age' wait_row good 'UNKNO
 kill -CONT "$(watchers)"
 ok '... and recovers' wait_row good HEALTHY
 kill -KILL "$(watchers)"
-ok 'the row of a dead watcher is unknown' wait_row good 'UNKNOWN .* signal 9'
+ok 'the row of a dead watcher is unknown' poll grep -qa 'signal 9' "$pane/raw"
 ok '... and a new watcher takes over' wait_row good HEALTHY
 
 send Enter
@@ -107,4 +111,5 @@ for n in $(seq 299); do profile "p$n" 'tint = red'; done
 profile good "bootstrap-server = $(address_of good)"
 list_start
 ok '300 profiles get their rows' wait_text -E '^ +299 UNKNOWN +1 healthy'
+ok '... with their reasons' wait_row p1 'UNKNOWN .* has no servers'
 done_testing

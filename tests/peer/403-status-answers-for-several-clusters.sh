@@ -54,6 +54,12 @@ is 'an address is for one cluster' "$(exit_of --all-clusters --bootstrap-server 
 ok '... and the message says so' warns '--bootstrap-server is for one cluster'
 ok 'another command takes one cluster' grep -q 'kafops topics takes one cluster' \
     <(isolated "$KAFOPS" topics --cluster fine,broken 2>&1)
+profile empty 'tint = red'
+is 'a profile without servers is unknown' "$(exit_of --cluster empty,fine)" 3
+ok '... and says what it lacks' warns 'the profile empty has no servers'
+: >"$profiles"
+for n in $(seq 30); do profile "p$n" "bootstrap-server = $(address_of fine)"; done
+is 'with few descriptors, the clusters take turns' "$(ulimit -n 40 && exit_of --all-clusters)" 0
 : >"$profiles"
 is 'without profiles, the status is unknown' "$(exit_of --all-clusters)" 3
 ok '... and says why' warns 'has no profile'

@@ -161,9 +161,12 @@ enum prompt_result prompt_paste_list(struct prompt *pr, const char *text, size_t
 
 /* ---- completion ----------------------------------------------------------------- */
 
+enum { PROMPT_SHARED_SHOWN = 16 }; /* a longer shared beginning would hide what differs */
+
 struct prompt_match {
 	const char *typed;
 	size_t typed_len, n;
+	size_t n_hidden; /* bytes at the beginning of each candidate that the note leaves out */
 	struct strbuf common;
 	char note[PROMPT_NOTE_MAX];
 };
@@ -185,8 +188,11 @@ static void prompt_match(void *ctx, const char *candidate)
 			pm->common.s[pm->common.len] = '\0';
 		}
 	}
-	if (used + strlen(candidate) + 2 < sizeof(pm->note))
-		str_printf(pm->note + used, sizeof(pm->note) - used, "%s%s", used ? " " : "", candidate);
+	const char *dots = pm->n_hidden ? "..." : "";
+
+	candidate += pm->n_hidden;
+	if (used + strlen(dots) + strlen(candidate) + 2 < sizeof(pm->note))
+		str_printf(pm->note + used, sizeof(pm->note) - used, "%s%s%s", used ? " " : "", dots, candidate);
 }
 
 bool prompt_complete(struct prompt *pr, size_t from, void (*each)(void *ctx, prompt_take_fn *take, void *take_ctx), void *ctx)
@@ -199,6 +205,11 @@ bool prompt_complete(struct prompt *pr, size_t from, void (*each)(void *ctx, pro
 	if (!pm.n) {
 		prompt_note(pr, "no match");
 		return false;
+	}
+	if (pm.n > 1 && pm.common.len > PROMPT_SHARED_SHOWN) {
+		pm.n_hidden = pm.common.len;
+		pm.note[0] = '\0';
+		each(ctx, prompt_match, &pm);
 	}
 	grew = pm.common.len > pm.typed_len && from + pm.common.len <= lineedit_room(&pr->le);
 	if (grew) {

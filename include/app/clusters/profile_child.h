@@ -10,13 +10,17 @@
 #include "app/options.h"
 #include "base/err.h"
 #include "base/str.h"
+#include "base/units.h"
+
+enum { CHILD_READING_S = 5 };
 
 /* What kafops does with its options. It returns the exit status. */
 typedef int program_fn(const struct options *opt);
 
 struct profile_child {
-	long pid;   /* 0: there is no process */
-	int errors; /* its standard error */
+	long pid;        /* 0: there is no process */
+	int errors;      /* its standard error */
+	mono_ms kill_at; /* {0}: it wasn't told to end */
 };
 
 struct child_job {
@@ -41,10 +45,10 @@ bool profile_child_start(struct profile_child *child, const struct child_job *jo
 /* Doesn't wait, and reports a suspension once. At the end, `errors` gets all messages; it may be
  * NULL. exit_fd wakes for each news. */
 struct child_news profile_child_check(struct profile_child *child, struct strbuf *errors);
-/* Tells the child to end, also if it is suspended. */
-void profile_child_stop(const struct profile_child *child);
-/* Waits for its end, and kills it at the deadline. */
-void profile_child_reap(struct profile_child *child, mono_ms deadline);
+/* Tells the child to end, also if it is suspended. Called again after a second, it kills it. */
+void profile_child_stop(struct profile_child *child);
+/* Stops it, and waits for its end. To end several at the same time, stop them all first. */
+void profile_child_reap(struct profile_child *child);
 
 /* In a child without a terminal, a file that doesn't open must not hold the answer back. */
 void profile_child_begin_reading(const struct options *opt);

@@ -20,7 +20,7 @@
 struct err;
 struct policy;
 
-enum { CONFIG_MAX_BYTES = 256 * 1024, CONFIG_PROFILES_MAX = 1000, CONFIG_NAME_MAX = 32, CONFIG_VALUE_MAX = 4096, CONFIG_PATTERNS_MAX = 256 };
+enum { CONFIG_MAX_BYTES = 256 * 1024, CONFIG_PROFILES_MAX = 1000, CONFIG_NAME_MAX = 64, CONFIG_VALUE_MAX = 4096, CONFIG_PATTERNS_MAX = 256 };
 
 struct config_value {
 	const char *key;       /* static */

@@ -18,7 +18,7 @@
 #include "io/shared_logins.h"
 #include "io/token/child.h"
 
-enum { READING_S = 5, ERRORS_MAX_BYTES = 64 * 1024, REAP_STEP_MS = 2 };
+enum { END_MS = 1000, ERRORS_MAX_BYTES = 64 * 1024, REAP_STEP_MS = 2 };
 
 static const char message_prefix[] = "kafops: ";
 
@@ -26,7 +26,8 @@ static int highest_fd;
 
 /* ---- in the child ---- */
 
-/* As exec would. The others stay, because a setting may name one that the user has passed. */
+/* Closes the descriptors that exec would close. The others stay open, because a setting may name
+ * one that the user passed. */
 static void close_own_descriptors(void)
 {
 	for (int fd = STDERR_FILENO + 1; fd <= highest_fd; fd++)
@@ -47,7 +48,7 @@ static void leave_terminal(const struct child_job *job)
 	shared_logins_join(job->profile, job->is_retry);
 }
 
-/* A suspended child would keep the signal pending, so the end of its pipe continues it. */
+/* A suspended child can't handle the signal, so the closing of its error pipe sends it SIGCONT. */
 static void end_with_parent(const struct child_job *job, pid_t parent)
 {
 	prctl(PR_SET_PDEATHSIG, job->role == ROLE_CONSOLE ? SIGHUP : SIGTERM);
@@ -89,7 +90,7 @@ static bool has_reading_limit(const struct options *opt)
 void profile_child_begin_reading(const struct options *opt)
 {
 	if (has_reading_limit(opt))
-		alarm(READING_S);
+		alarm(CHILD_READING_S);
 }
 
 void profile_child_end_reading(const struct options *opt)
@@ -134,13 +135,14 @@ static void explain_end(struct child_news *news, const char *messages)
 	if (news->state == CHILD_HAS_EXITED && *messages)
 		str_printf(news->reason, size, "%.*s", (int)strcspn(messages, "\n"), messages);
 	else if (news->state == CHILD_HAS_EXITED)
-		str_printf(
-			news->reason, size, "its process has ended with status %d", news->number);
+		str_printf(news->reason, size, "the process for this cluster exited with status %d",
+			news->number);
 	else if (news->number == SIGALRM)
-		str_printf(news->reason, size, "its settings or key stores didn't open within %ds",
-			READING_S);
+		str_printf(news->reason, size, "can't read the settings or key stores within %ds",
+			CHILD_READING_S);
 	else
-		str_printf(news->reason, size, "signal %d has ended its process", news->number);
+		str_printf(news->reason, size, "signal %d ended the process for this cluster",
+			news->number);
 }
 
 struct child_news profile_child_check(struct profile_child *child, struct strbuf *errors)
@@ -166,19 +168,25 @@ struct child_news profile_child_check(struct profile_child *child, struct strbuf
 	return news;
 }
 
-void profile_child_stop(const struct profile_child *child)
+void profile_child_stop(struct profile_child *child)
 {
+	mono_ms now = clock_mono();
+
 	if (child->pid == 0)
 		return;
-	kill((pid_t)child->pid, SIGTERM);
-	kill((pid_t)child->pid, SIGCONT);
+	if (child->kill_at.ms == 0) {
+		child->kill_at = (mono_ms){ now.ms + END_MS };
+		kill((pid_t)child->pid, SIGTERM);
+		kill((pid_t)child->pid, SIGCONT);
+	} else if (now.ms >= child->kill_at.ms) {
+		kill((pid_t)child->pid, SIGKILL);
+	}
 }
 
-void profile_child_reap(struct profile_child *child, mono_ms deadline)
+void profile_child_reap(struct profile_child *child)
 {
 	while (child->pid != 0) {
-		if (clock_mono().ms >= deadline.ms)
-			kill((pid_t)child->pid, SIGKILL);
+		profile_child_stop(child);
 		if (profile_child_check(child, NULL).state < CHILD_HAS_EXITED)
 			poll(NULL, 0, REAP_STEP_MS);
 	}

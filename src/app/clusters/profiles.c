@@ -92,6 +92,8 @@ bool profiles_choose(
 
 	if (!profiles_read(opt, &all, ar, err))
 		return false;
+	for (size_t i = 0; i < all.n; i++)
+		all.v[i].is_watched |= str_same(all.v[i].name, opt->cluster);
 	*out = all;
 	if (names->n == 0)
 		return true;

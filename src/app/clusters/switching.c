@@ -13,7 +13,6 @@
 #include "app/exit.h"
 #include "base/fd.h"
 
-#define DESTINATION_VARIABLE "KAFOPS_SWITCH_TO"
 /* No profile has this name. */
 #define LIST_NAME ":clusters"
 
@@ -32,10 +31,20 @@ void switching_leave(const struct destination *to)
 	*visit.next = *to;
 }
 
+/* These signals reach the whole job, but this process stops only after its child. */
+static void handle_stops(sighandler_t handler)
+{
+	(void)signal(SIGTSTP, handler);
+	(void)signal(SIGTTIN, handler);
+	(void)signal(SIGTTOU, handler);
+}
+
 /* The shell takes the terminal when this process stops, so the child must have given it back. */
 static void suspend_with_child(int sig)
 {
 	if (sig == SIGSTOP) /* it was sent to the child alone */
+		return;
+	if (exit_signal() != 0)
 		return;
 	(void)signal(SIGTSTP, SIG_DFL);
 	(void)raise(SIGTSTP);
@@ -78,10 +87,10 @@ static struct child_news run_console(
 		str_copy_message(news.reason, sizeof(news.reason), err.text);
 		return news;
 	}
-	(void)signal(SIGTSTP, SIG_IGN);
+	handle_stops(SIG_IGN);
 	news = await_console(&child, ws, errors);
-	(void)signal(SIGTSTP, SIG_DFL);
-	if (news.state == CHILD_WAS_KILLED && has_modes)
+	handle_stops(SIG_DFL);
+	if (news.state == CHILD_WAS_KILLED && has_modes && tcgetpgrp(STDIN_FILENO) == getpgrp())
 		tcsetattr(STDIN_FILENO, TCSANOW, &modes);
 	return news;
 }
@@ -114,34 +123,52 @@ int switching_visit(const struct options *opt, program_fn *program, struct watch
 	}
 	to->has_failed = news.state == CHILD_WAS_KILLED || news.number == EXIT_FAILED ||
 		news.number == EXIT_USAGE;
+	/* The list would connect to clusters that the user hasn't named. */
 	if (to->has_failed)
-		to->kind = TO_LIST;
+		to->kind = has_list ? TO_LIST : TO_SHELL;
 	if (to->has_failed || errors.len > 0)
 		str_printf(to->message, sizeof(to->message), "%s: %s", from.profile, news.reason);
-	return news.number;
+	if (news.state != CHILD_WAS_KILLED)
+		return news.number;
+	if (!has_list)
+		fprintf(stderr, "kafops: %s\n", to->message);
+	return exit_status_of_signal(news.number);
 }
 
-/* The program's file may have been replaced since the start, so its path won't do. */
+struct variable_name {
+	char s[48];
+};
+
+/* exec keeps the pid. So no other process takes the variable for its own. */
+static struct variable_name variable_name(void)
+{
+	struct variable_name name;
+
+	str_printf(name.s, sizeof(name.s), "KAFOPS_SWITCH_%ld", (long)getpid());
+	return name;
+}
+
+/* Uses /proc/self/exe, because an upgrade may have replaced the file. */
 void switching_restart(const struct options *opt, const struct destination *to, struct err *err)
 {
 	fflush(NULL);
 	exit_block();
-	setenv(DESTINATION_VARIABLE, to->kind == TO_CLUSTER ? to->profile : LIST_NAME, true);
+	setenv(variable_name().s, to->kind == TO_CLUSTER ? to->profile : LIST_NAME, true);
 	execv("/proc/self/exe", opt->argv);
-	err_set(err, ERR_IO, "can't start again for another cluster: /proc/self/exe: %s",
+	err_set(err, ERR_IO, "can't restart kafops to switch clusters: /proc/self/exe: %s",
 		ERRNO_TEXT(errno));
 }
 
 struct destination switching_take_destination(void)
 {
-	const char *name = getenv(DESTINATION_VARIABLE);
+	const char *name = getenv(variable_name().s);
 	struct destination to = { .kind = TO_SHELL };
 
 	if (!name)
 		return to;
 	to.kind = str_same(name, LIST_NAME) ? TO_LIST : TO_CLUSTER;
 	str_printf(to.profile, sizeof(to.profile), "%s", name);
-	unsetenv(DESTINATION_VARIABLE);
+	unsetenv(variable_name().s);
 	prctl(PR_SET_NAME, "kafops"); /* instead of "exe" */
 	return to;
 }

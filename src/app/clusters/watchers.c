@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <limits.h>
-#include <signal.h>
 #include <string.h>
 
 #include "app/exit.h"
@@ -17,8 +16,7 @@ enum {
 	HANGS_MS = 30000, /* then the watcher is replaced */
 	RESTART_FIRST_MS = 1000,
 	RESTART_MOST_MS = 30000,
-	STARTS_PER_UPDATE = 4, /* so that keys are answered in between */
-	END_MS = 1000
+	STARTS_PER_UPDATE = 4 /* so that keys are answered in between */
 };
 
 struct watcher_report {
@@ -78,7 +76,6 @@ struct watchers *watchers_new(const struct options *opt, const struct profiles *
 void watchers_free(struct watchers **pp)
 {
 	struct watchers *ws = *pp;
-	mono_ms deadline = { clock_mono().ms + END_MS };
 
 	if (!ws)
 		return;
@@ -87,7 +84,7 @@ void watchers_free(struct watchers **pp)
 	close(ws->reports[0]);
 	close(ws->reports[1]);
 	for (size_t i = 0; i < ws->rows.n; i++)
-		profile_child_reap(&ws->v[i].child, deadline);
+		profile_child_reap(&ws->v[i].child);
 	mem_free(&ws->v);
 	mem_free(&ws->rows.v);
 	mem_free(pp);
@@ -145,8 +142,7 @@ static void start(struct watchers *ws, struct watcher *watcher)
 
 static void restart(struct watchers *ws, struct watcher *watcher)
 {
-	profile_child_stop(&watcher->child);
-	profile_child_reap(&watcher->child, (mono_ms){ clock_mono().ms + END_MS });
+	profile_child_reap(&watcher->child);
 	*watcher->row = (struct cluster_row){
 		.name = watcher->row->name, .is_watched = true, .summary = SUMMARY_UNKNOWN
 	};
@@ -187,7 +183,7 @@ static void check_processes(struct watchers *ws)
 		struct child_news news = profile_child_check(&ws->v[i].child, NULL);
 
 		if (news.state == CHILD_IS_SUSPENDED)
-			set_failure(ws, &ws->v[i], "its watcher is suspended");
+			set_failure(ws, &ws->v[i], "the process for this cluster is suspended");
 		else if (news.state != CHILD_RUNS)
 			plan_restart(ws, &ws->v[i], news.reason);
 	}
@@ -200,9 +196,9 @@ static void check_silence(struct watchers *ws, struct watcher *watcher)
 	bool has_process = watcher->child.pid != 0;
 
 	if (has_process && !row->failure && mono_since(ws->now, heard) >= LATE_MS)
-		set_failure(ws, watcher, "its watcher doesn't report");
+		set_failure(ws, watcher, "the process for this cluster doesn't respond");
 	if (has_process && mono_since(ws->now, mono_latest(heard, ws->awake)) >= HANGS_MS)
-		kill((pid_t)watcher->child.pid, SIGKILL);
+		profile_child_stop(&watcher->child);
 	if (row->failure && watcher->reported.ms != 0)
 		row->silence = dur_longer(mono_since(ws->now, watcher->reported), 1);
 }
@@ -223,6 +219,9 @@ void watchers_report(const struct cluster_summary *summary)
 static void end_retry(struct watchers *ws, struct watcher *retried)
 {
 	retried->is_retry = false;
+	for (size_t i = 0; i < ws->rows.n; i++)
+		if (ws->v[i].awaits_login)
+			profile_child_stop(&ws->v[i].child);
 	for (size_t i = 0; i < ws->rows.n; i++)
 		if (ws->v[i].awaits_login)
 			restart(ws, &ws->v[i]);

@@ -92,6 +92,7 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 	model_set_only_looks(ss->model, ask.only_looks);
 	ss->live.reach = reach;
 	ss->live.keeper.is_on = ask.memory;
+	ss->live.keeper.only_reads = opt->role == ROLE_WATCHER;
 	ss->live.may_validate = opt->policy.operate && ask.memory && !has_zookeeper;
 	ss->live.may_write = ask.operate;
 	if (!str_copy(ss->zookeeper, sizeof(ss->zookeeper), ask.zookeeper ? opt->zookeeper : ""))

@@ -129,7 +129,7 @@ void keeper_turn(struct session *ss)
 	/* Another kafops on this host saves its request before the topic leaves Metadata. */
 	if (ke->memory != NULL && !behaviour_of(cl)->has_znodes && (ke->topics_gen != cl->topics_gen || ke->n_away != count_away(cl)))
 		read_now(ss);
-	if (ke->memory == NULL)
+	if (ke->memory == NULL || ke->only_reads)
 		return;
 	hear(ss);
 	if (!ke->is_due && (model_changes(ss->model).bits & CHG_DELETIONS))
@@ -210,7 +210,7 @@ void keeper_end(struct session *ss)
 {
 	struct keeper *ke = &ss->live.keeper;
 
-	if (ke->memory != NULL) {
+	if (ke->memory != NULL && !ke->only_reads) {
 		memory_wait(ke->memory);
 		if (is_dirty(model_cluster(ss->model)) || ke->is_due)
 			write_now(ss);

@@ -24,6 +24,7 @@ struct zk;
 /* What is kept of deletions (io/files/memory). */
 struct keeper {
 	bool is_on;
+	bool only_reads;         /* in a watcher, which must not hold the lock */
 	struct memory *memory;   /* NULL: the cluster isn't known yet, or nothing can be kept */
 	char *cluster_id;        /* whose it is, or would be; NULL: not known yet */
 	bool is_due;             /* something is to be written */

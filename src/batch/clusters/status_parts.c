@@ -12,10 +12,11 @@
 #include "base/mem.h"
 #include "batch/print.h"
 
-enum { CHILDREN_MAX = 100, END_MS = 1000 };
+enum { CHILDREN_MAX = 100, CHECK_EVERY_MS = 500 };
 
 struct part_query {
 	struct profile_child child;
+	mono_ms started;
 	int output; /* a file in memory, so that the child never waits for its reader */
 };
 
@@ -48,12 +49,14 @@ static json_t *unknown_envelope(const struct options *opt, const char *name, con
 	return envelope;
 }
 
-static void start_next(struct part_queries *all)
+/* False: it lacks a process or a descriptor, which a running child may free. */
+static bool start_next(struct part_queries *all)
 {
 	struct status_part *part = &all->parts->v[all->n_started];
-	struct part_query *query = &all->v[all->n_started++];
+	struct part_query *query = &all->v[all->n_started];
 	struct err err = { 0 };
 
+	query->started = loop_real_mono();
 	query->output = memfd_create("status", MFD_CLOEXEC);
 	struct child_job job = { .opt = all->opt,
 		.program = all->program,
@@ -65,10 +68,14 @@ static void start_next(struct part_queries *all)
 		err_set(&err, ERR_IO, "can't start a process: %s", ERRNO_TEXT(errno));
 	if (query->output >= 0 && profile_child_start(&query->child, &job, &err)) {
 		all->n_running++;
-		return;
+	} else {
+		fd_close(query->output);
+		if (all->n_running > 0)
+			return false;
+		part->envelope = unknown_envelope(all->opt, part->name, err.text);
 	}
-	fd_close(query->output);
-	part->envelope = unknown_envelope(all->opt, part->name, err.text);
+	all->n_started++;
+	return true;
 }
 
 /* NULL: the child has given no whole answer. */
@@ -81,15 +88,29 @@ static json_t *read_envelope(int output)
 	return json_read_object(text.s, text.len, NULL);
 }
 
+/* A child keeps the timeout itself, unless it is suspended or hangs in the kernel. */
+static bool is_overdue(const struct part_queries *all, const struct part_query *query)
+{
+	dur_ms limit = 2 * (all->opt->timeout + all->opt->sample) + CHILD_READING_S * 1000;
+
+	return mono_since(loop_real_mono(), query->started) > limit;
+}
+
 static void take_answers(struct part_queries *all)
 {
 	for (size_t i = 0; i < all->n_started; i++) {
 		struct status_part *part = &all->parts->v[i];
 		struct child_news news = profile_child_check(&all->v[i].child, NULL);
 
-		if (news.state < CHILD_HAS_EXITED)
+		if (news.state >= CHILD_HAS_EXITED) {
+			part->envelope = read_envelope(all->v[i].output);
+		} else if (!part->envelope && is_overdue(all, &all->v[i])) {
+			profile_child_reap(&all->v[i].child);
+			str_copy_message(news.reason, sizeof(news.reason),
+				"the process for this cluster doesn't respond");
+		} else {
 			continue;
-		part->envelope = read_envelope(all->v[i].output);
+		}
 		if (!part->envelope)
 			part->envelope = unknown_envelope(all->opt, part->name, news.reason);
 		close(all->v[i].output);
@@ -99,12 +120,10 @@ static void take_answers(struct part_queries *all)
 
 static void stop_all(struct part_queries *all)
 {
-	mono_ms deadline = { loop_real_mono().ms + END_MS };
-
 	for (size_t i = 0; i < all->n_started; i++)
 		profile_child_stop(&all->v[i].child);
 	for (size_t i = 0; i < all->n_started; i++)
-		profile_child_reap(&all->v[i].child, deadline);
+		profile_child_reap(&all->v[i].child);
 }
 
 bool status_parts_collect(const struct options *opt, const struct profiles *profiles,
@@ -124,10 +143,11 @@ bool status_parts_collect(const struct options *opt, const struct profiles *prof
 	while (exit_signal() == 0) {
 		take_answers(&all);
 		while (all.n_started < out->n && all.n_running < CHILDREN_MAX)
-			start_next(&all);
+			if (!start_next(&all))
+				break;
 		if (all.n_running == 0)
 			return true;
-		poll(&news, 1, -1);
+		poll(&news, 1, CHECK_EVERY_MS);
 	}
 	stop_all(&all);
 	return false;

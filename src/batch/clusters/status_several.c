@@ -14,7 +14,7 @@
 /* A monitoring system cuts a long line, and with it the performance data. */
 enum { PLUGIN_CLUSTERS_NAMED = 5, PLUGIN_REASON_BYTES = 160 };
 
-/* Unlike one cluster's unknown finding, an unknown cluster may be down. */
+/* Unknown ranks above warning, because an unknown cluster may be down. */
 static const enum health_level worst_first[] = { HEALTH_CRITICAL, HEALTH_UNKNOWN, HEALTH_WARNING,
 	HEALTH_OK };
 enum { LEVELS = sizeof(worst_first) / sizeof(*worst_first) };
@@ -256,6 +256,18 @@ static int print_status(struct joined_status *all)
 	return (int)(is_printed ? all->level : HEALTH_UNKNOWN);
 }
 
+static const char *why_none(const struct profiles *profiles, struct arena *ar)
+{
+	if (!profiles->file)
+		return "--all-clusters: HOME isn't set. Name the file of profiles with --config "
+		       "FILE";
+	if (profiles->n > 0)
+		return arena_printf(
+			ar, "--all-clusters: every profile in %s has watch = no", profiles->file);
+	return arena_printf(
+		ar, "--all-clusters: %s has no profile. See man kafops-config", profiles->file);
+}
+
 static int query_and_print(struct joined_status *all, program_fn *program)
 {
 	const struct options *opt = all->opt;
@@ -268,12 +280,7 @@ static int query_and_print(struct joined_status *all, program_fn *program)
 		if (!profiles.v[i].is_watched)
 			json_push(all->unwatched, json_text(profiles.v[i].name));
 	if (json_array_size(all->unwatched) == profiles.n)
-		return batch_give_up(opt,
-			arena_printf(all->ar,
-				"--all-clusters: %s has no profile%s. See man kafops-config",
-				profiles.file ? profiles.file : "kafops",
-				profiles.n > 0 ? " without watch = no" : ""),
-			EXIT_USAGE);
+		return batch_give_up(opt, why_none(&profiles, all->ar), EXIT_USAGE);
 	if (!status_parts_collect(opt, &profiles, program, &all->parts, all->ar))
 		return exit_status_of_signal(exit_signal());
 	all->taken_at = loop_real_now();

@@ -272,6 +272,10 @@ bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br)
 
 const char *cluster_connect_error(const struct cluster *cl)
 {
+	/* A poll reports only its first failure, and a server that was down may now refuse the login. */
+	for (size_t i = 0; i < cl->bootstrap.n && cl->metadata_fact.know == KNOW_UNREADABLE; i++)
+		if ((cl->bootstrap.v[i].causes & BECAUSE_LOGIN_REFUSED) && !cl->bootstrap.v[i].is_held)
+			return cl->bootstrap.v[i].error;
 	if (cl->metadata_fact.know == KNOW_UNREADABLE)
 		return why_text(cl->metadata_why);
 	return cl->asked_fact.know == KNOW_UNREADABLE ? why_text(cl->asked_why) : NULL;

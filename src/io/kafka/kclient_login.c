@@ -50,7 +50,7 @@ static void pause_logins(struct kclient *kc, const struct err *why)
 static bool has_shared_turn(struct kclient *kc)
 {
 	struct err why = { 0 };
-	enum login_turn turn = shared_login_take_turn(&kc->opt.config->login, &why);
+	enum login_turn turn = shared_login_take_turn(&kc->opt.config->login, kc->connect_time, &why);
 
 	if (turn == LOGIN_MUST_WAIT)
 		kc->login_recheck = (mono_ms){ kc->now.ms + SHARED_LOGIN_RECHECK_MS };
@@ -72,12 +72,16 @@ void klogin_turn(struct kclient *kc, struct kconn *write)
 	if (kc->has_shared_turn && !is_taken)
 		shared_login_undecided(&kc->opt.config->login);
 	kc->has_shared_turn &= is_taken;
+	bool was_waiting = kc->login_recheck.ms != 0;
+
 	kc->login_recheck = (mono_ms){ 0 };
 	for (size_t i = 0; i <= kc->n_links && (is_safe || !is_taken); i++) {
 		struct kconn *conn = i == 0 ? write : kc->links[i - 1]->conn;
 
 		if (!conn || !kconn_awaits_turn(conn))
 			continue;
+		if (i > 0 && !was_waiting)
+			kc->connect_time = mono_since(kc->now, kc->links[i - 1]->listened);
 		if (!is_safe && !has_shared_turn(kc))
 			break;
 		kconn_give_turn(conn, kc->now);
@@ -109,10 +113,17 @@ bool kclient_is_login_refused(struct kclient *kc, struct err *err)
 	return atomic_load(&kc->is_login_open) && !err_set(err, ERR_REFUSED, "no broker has accepted the login yet. Try again in a moment");
 }
 
+/* With a token server, only that server checks the secret. */
+static bool brokers_check_secret(const struct kclient *kc)
+{
+	return !kc->opt.config->login.server.name;
+}
+
 void klogin_accepted(struct kclient *kc)
 {
 	set_refused(kc, NULL);
-	shared_login_accepted(&kc->opt.config->login);
+	if (brokers_check_secret(kc))
+		shared_login_accepted(&kc->opt.config->login);
 	atomic_store(&kc->is_login_open, false);
 	kc->is_login_proven = true;
 	kc->login_wait = 0;
@@ -120,11 +131,8 @@ void klogin_accepted(struct kclient *kc)
 
 void klogin_hold(struct kclient *kc, const struct err *why)
 {
-	const struct client_login *login = &kc->opt.config->login;
-
-	/* A token server counts the failures of its own login, and not those of its tokens. */
-	if (!login->server.name)
-		shared_login_refused(login, why);
+	if (brokers_check_secret(kc))
+		shared_login_refused(&kc->opt.config->login, why);
 	pause_logins(kc, why);
 }
 

@@ -137,6 +137,7 @@ struct kclient {
 	bool is_login_proven;     /* a broker has accepted it, and none was alone in refusing it */
 	mono_ms next_login;       /* else none begins before that */
 	mono_ms login_recheck; /* another process has the turn to log in; {0}: no */
+	dur_ms connect_time;   /* of the last link that became ready to log in */
 	bool has_shared_turn;
 	dur_ms login_wait;        /* after the last refusal; 0: there was none */
 	atomic_bool is_login_open; /* a login that no broker has accepted yet awaits its answer */

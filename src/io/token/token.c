@@ -129,7 +129,9 @@ static void fetch_thread(void *arg)
 	if (is_ok && !(token_decode(&token, &err) && check_life(&token, now, &err)))
 		is_ok = err_wrap(&err, "%s", token_origin(&fetch->how));
 	err.causes |= token_causes(&fetch->how);
-	if (err.code == ERR_REFUSED)
+	if (is_ok)
+		shared_login_accepted(&fetch->how);
+	else if (err.code == ERR_REFUSED)
 		shared_login_refused(&fetch->how, &err);
 	pthread_mutex_lock(&lock);
 	if (is_ok)
@@ -157,6 +159,12 @@ static bool is_fetch_due(const struct client_login *how, wall_ms now)
 
 static void start_fetch(const struct client_login *how, const char *host, wall_ms now)
 {
+	struct err pause = { 0 };
+
+	if (shared_login_is_paused(how, &pause)) {
+		shared.failure = pause;
+		return;
+	}
 	struct token_request *fetch = mem_zalloc(sizeof(*fetch));
 
 	client_login_copy(how, &fetch->how);

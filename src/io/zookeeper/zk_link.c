@@ -11,6 +11,7 @@
 #include "io/net/net_tls.h"
 #include "io/net/sasl.h"
 #include "io/net/sasl_first.h"
+#include "io/shared_logins.h"
 #include "zk_frames.h"
 
 /* The server's name in DIGEST-MD5, whatever its host is (SecurityUtils). */
@@ -18,7 +19,15 @@
 
 enum { CONNECT_LIMIT_MS = 600 * 1000 }; /* the longest session timeout */
 
-enum phase { CONNECTING, READING_REQUEST, OPENING_SESSION, AWAITING_TICKET, LOGGING_IN, COPYING };
+enum phase {
+	CONNECTING,
+	READING_REQUEST,
+	OPENING_SESSION,
+	AWAITING_TURN,
+	AWAITING_TICKET,
+	LOGGING_IN,
+	COPYING
+};
 
 /* It is filled only when it is empty. */
 struct buffer {
@@ -32,6 +41,8 @@ struct zk_link {
 	struct net *net;
 	const struct zkserver *server;
 	const struct zk_access *access;
+	mono_ms begun;
+	dur_ms connect_time;
 	struct sasl_first *first;
 	struct sasl_login *sasl;
 	bool is_sasl_done; /* the server has proved itself, and only has to accept our last token */
@@ -191,7 +202,6 @@ static bool open_session(struct zk_link *link, struct err *err)
 	const struct client_login *login = link->access->login;
 	struct buffer *answer = &link->to_library;
 	struct err why = { 0 };
-	const char *host;
 	bool is_whole;
 
 	if (!exchange(link, answer, &is_whole, &why))
@@ -200,17 +210,25 @@ static bool open_session(struct zk_link *link, struct err *err)
 		return true;
 	if (!zk_frame_check_session(answer->bytes, answer->n, err))
 		return false;
-	if (!login) {
-		link->phase = COPYING;
-		return true;
-	}
-	link->phase = AWAITING_TICKET;
-	host = login->mechanism == CLIENT_GSSAPI ? link->server->host : DIGEST_HOST;
-	link->first = sasl_first_begin(login, host, clock_wall(), err);
-	return link->first != NULL;
+	link->connect_time = mono_since(clock_mono(), link->begun);
+	link->phase = login ? AWAITING_TURN : COPYING;
+	return true;
 }
 
 /* ---- the login ---- */
+
+static bool await_turn(struct zk_link *link, struct err *err)
+{
+	const struct client_login *login = link->access->login;
+	const char *host = login->mechanism == CLIENT_GSSAPI ? link->server->host : DIGEST_HOST;
+	enum login_turn turn = shared_login_take_turn(login, link->connect_time, err);
+
+	if (turn != LOGIN_MAY_TRY)
+		return turn == LOGIN_MUST_WAIT;
+	link->phase = AWAITING_TICKET;
+	link->first = sasl_first_begin(login, host, clock_wall(), err);
+	return link->first != NULL;
+}
 
 static bool send_token(struct zk_link *link, const struct secret *token, struct err *err)
 {
@@ -341,6 +359,7 @@ struct zk_link *zk_link_new(
 {
 	struct zk_link *link = mem_zalloc(sizeof(*link));
 
+	link->begun = clock_mono();
 	link->fd = fd;
 	link->server = server;
 	link->access = access;
@@ -392,6 +411,9 @@ size_t zk_link_poll(const struct zk_link *link, struct pollfd *fds, dur_ms *wait
 	case READING_REQUEST:
 		fds[0].events |= POLLIN;
 		return 1;
+	case AWAITING_TURN:
+		*wait = dur_sooner(*wait, SHARED_LOGIN_RECHECK_MS);
+		return 1;
 	case AWAITING_TICKET:
 		fds[1] = (struct pollfd){ .fd = sasl_first_fd(link->first), .events = POLLIN };
 		return 2;
@@ -409,6 +431,7 @@ bool zk_link_run(struct zk_link *link, struct err *err)
 		[CONNECTING] = connect_server,
 		[READING_REQUEST] = read_request,
 		[OPENING_SESSION] = open_session,
+		[AWAITING_TURN] = await_turn,
 		[AWAITING_TICKET] = begin_login,
 		[LOGGING_IN] = log_in,
 		[COPYING] = copy,
@@ -435,7 +458,7 @@ enum link_step zk_link_step(const struct zk_link *link)
 {
 	if (link->phase == COPYING)
 		return STEP_DONE;
-	if (link->phase >= AWAITING_TICKET)
+	if (link->phase >= AWAITING_TURN)
 		return STEP_LOGIN;
 	return net_step(link->net);
 }

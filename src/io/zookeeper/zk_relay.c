@@ -90,7 +90,7 @@ static bool is_from_this_process(int accepted)
 	return false;
 }
 
-static bool admits(struct zk_relay *relay, int fd, size_t server)
+static bool admits(struct zk_relay *relay, int fd)
 {
 	if (!is_from_this_process(fd)) {
 		if (!relay->has_warned)
@@ -104,12 +104,7 @@ static bool admits(struct zk_relay *relay, int fd, size_t server)
 		relay->report(relay->ctx, &relay->refusal);
 		return false;
 	}
-	struct zk_relay_report paused = { .server = server, .step = STEP_LOGIN };
-
-	if (shared_login_await_turn(relay->opt->access->login, &paused.err))
-		return true;
-	relay->report(relay->ctx, &paused);
-	return false;
+	return true;
 }
 
 static struct relay_slot *free_slot(struct zk_relay *relay)
@@ -139,7 +134,7 @@ static void accept_connection(struct zk_relay *relay, size_t server)
 
 	if (fd < 0 && (errno == EMFILE || errno == ENFILE))
 		pause_accepting(relay, server);
-	if (fd < 0 || !slot || !admits(relay, fd, server)) {
+	if (fd < 0 || !slot || !admits(relay, fd)) {
 		fd_close(fd);
 		return;
 	}
@@ -153,7 +148,8 @@ static void accept_connection(struct zk_relay *relay, size_t server)
 
 static void pause_logins(struct zk_relay *relay, const struct zk_relay_report *refusal)
 {
-	shared_login_refused(relay->opt->access->login, &refusal->err);
+	if (!(refusal->err.causes & BECAUSE_LOGIN_PAUSED))
+		shared_login_refused(relay->opt->access->login, &refusal->err);
 	relay->refusal = *refusal;
 	relay->login_pause =
 		dur_doubled(relay->login_pause, LOGIN_PAUSE_FIRST_MS, LOGIN_PAUSE_MAX_MS);

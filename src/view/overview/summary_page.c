@@ -2,6 +2,7 @@
 /* Condenses the overview into the cluster's row of the list of clusters, and the pane below it. */
 #include <string.h>
 
+#include "base/err.h"
 #include "cause_rows.h"
 #include "core/cluster/health.h"
 #include "core/pattern/policy.h"
@@ -68,6 +69,8 @@ static void put_counts(struct cluster_summary *summary, const struct overview_lo
 	summary->brokers_up = (int32_t)cluster_brokers_up(cl);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		summary->brokers_up -= cluster_broker_is_silent(cl, cl->brokers[i]);
+	if (summary->brokers_up == 0 && summary->headline == HEADLINE_UNKNOWN)
+		summary->brokers_up = -1;
 }
 
 static void offer_connecting(struct view *view)
@@ -82,13 +85,32 @@ static void offer_connecting(struct view *view)
 			arena_printf(view->kept, "no answer for %s", UNITS_AGE(wait)));
 }
 
+/* NULL: no connection has failed. */
+static const char *first_error(const struct cluster *cl, struct arena *ar)
+{
+	const struct conn_info *session = &cl->zk.conn;
+
+	if (session->state != CONN_UP && session->error[0])
+		return arena_printf(ar, "ZooKeeper %s: %s", session->server, session->error);
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.error[0])
+			return cl->brokers[i]->link.error;
+	const char *error = cluster_connect_error(cl);
+
+	/* A narrow row has no room for the words "bootstrap server". */
+	for (size_t i = 0; i < cl->bootstrap.n; i++)
+		if (cl->bootstrap.v[i].reason_at > 0 && str_same(cl->bootstrap.v[i].error, error))
+			return err_unwrap(error);
+	return error;
+}
+
 /* An unknown verdict comes first, because the causes may be old or of another cluster. */
 static void put_doubt(struct view *view)
 {
 	struct summary_state *state = view->state;
 	const struct health_report *report = &state->overview.report;
 	const struct cluster *cl = view->cl;
-	const char *error = cluster_connect_error(cl);
+	const char *error = first_error(cl, view->kept);
 
 	if (policy_expects_other_cluster(view->world->policy, cl->cluster_id)) {
 		offer_now(state, CELL_WRONG, "WRONG CLUSTER: the profile expects another id");

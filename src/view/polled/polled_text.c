@@ -103,7 +103,7 @@ void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 	strbuf_printf(sb, "Connecting to Kafka (%s)", servers);
 	if (cluster_connect_error(cl))
 		strbuf_printf(sb,
-			"\n\nlast error  %s\n\n%s Press q to quit.\n"
+			"\n\nlast error  %s\n\n%s\n"
 			"kafops info, with the same options, shows where it stops and what to try.",
 			cluster_connect_error(cl), retry_text(cl));
 }

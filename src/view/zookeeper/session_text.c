@@ -157,8 +157,8 @@ void zktext_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 	if (co->tries > 0)
 		strbuf_printf(sb, "\nattempts    %d", co->tries);
 	if (co->error[0])
-		strbuf_printf(sb, "\nlast error  %s\n\n%s%skafops keeps trying. Press q to quit.",
-			co->error, advice, *advice ? "\n" : "");
+		strbuf_printf(sb, "\nlast error  %s\n\n%s%skafops keeps trying.", co->error, advice,
+			*advice ? "\n" : "");
 }
 
 enum cell_style zktext_put_session(struct strbuf *sb, const struct cluster *cl, int columns)

@@ -278,7 +278,7 @@ static void sizes_are_bounded(void **state)
 	assert_refused_n(text, 6000, NULL, "/etc/c: line 2, column 8: a value has at most 4096 bytes");
 	memset(text, 'a', 200);
 	memcpy(text, "[profile ", 9);
-	assert_refused_n(text, 200, NULL, "/etc/c: line 1, column 10: a profile's name has at most 32 characters");
+	assert_refused_n(text, 200, NULL, "/etc/c: line 1, column 10: a profile's name has at most 64 characters");
 	memset(text, 'a', 200);
 	memcpy(text, "[profile a]\n", 12);
 	text[199] = '=';
