@@ -57,8 +57,9 @@ log_of()
 # node_spawn N JVM-OPTIONS...: starts a broker or a separate controller.
 node_spawn()
 {
-    local node log options command
+    local node log options command kafka=$kafka
     node=$(node_of "$1")
+    [ ! -f "$dir/$node/kafka" ] || kafka=$(<"$dir/$node/kafka")
     log=$(log_of "$node")
     shift
     is_gone "$node" || die "$node is running"
@@ -138,7 +139,20 @@ verb_stop_broker() { need_broker "${1:-}"; end_process "broker-$1" TERM; }
 verb_kill_broker() { need_broker "${1:-}"; end_process "broker-$1" KILL; }
 verb_pause_broker() { need_broker "${1:-}"; hold "broker-$1"; }
 verb_resume_broker() { need_broker "${1:-}"; signal "broker-$1" CONT; }
-verb_start_broker() { need_broker "${1:-}"; node_start "$@"; }
+
+verb_start_broker()
+{
+    need_broker "${1:-}"
+    if [ "${2:-}" = --kafka ]; then
+        is_gone "broker-$1" || die "broker-$1 is running"
+        [ -n "${3:-}" ] || die "--kafka wants a value"
+        local version
+        version=$(choose_kafka "$kraft" "$3")
+        printf '%s\n' "$version" >"$dir/broker-$1/kafka"
+        set -- "$1" "${@:4}"
+    fi
+    node_start "$@"
+}
 
 verb_add_broker()
 {

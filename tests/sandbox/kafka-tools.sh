@@ -74,6 +74,7 @@ tool_connect()
 verb_kafka()
 {
     [ "${1:-}" != --stock ] || { stock=yes; shift; }
+    [ "${1:-}" != --kafka ] || { kafka=$(choose_kafka "$kraft" "${2:-}"); shift 2; }
     local tool=${1:-} connect class
     [ -n "$tool" ] || die "which tool?"
     shift

@@ -87,7 +87,7 @@ sub brokers
     return map { (int32(), string(), int32(), string(), tagged_fields())[0] } 1 .. count();
 }
 
-# ApiVersions, version 3. The offset is in the tagged field finalized_features_epoch.
+# ApiVersions, version 3. The offset is in the tagged field finalized_features.epoch.
 sub applied
 {
     request(18, 3, compact('sandbox') . compact('1') . "\0");
