@@ -163,12 +163,14 @@ words_only_in() {
 	claim "$1" "$scratch/bad"
 }
 
-# Every other file names a behaviour of core/cluster/behaviour.h. The three headers define the words.
+# Every other file names a behaviour of core/cluster/behaviour.h. The headers define the words.
+# releases.c names the versions for people, and compares them with the finalized level.
 mode_words='\bMODE_(ZOOKEEPER|BROKERS|KRAFT)\b|(\bcl|\bcluster|cluster\([^()]*\))(->|\.)mode\b|\bis_kraft\b'
-mode_words+='|\bKAFKA_VERSION\b|least_version\b|"inter\.broker\.protocol\.version"'
-may_see_mode='^(src|include)/(io|wire|core/model)/|^src/app/session/session_live\.c$|^src/core/cluster/behaviour\.c$'
-may_see_mode+='|^include/core/cluster/(cluster|event|types/broker_info)\.h$'
-words_only_in "only the sources, the model and behaviour.c know the mode or a Kafka version" "$mode_words" "$may_see_mode"
+mode_words+='|\bKAFKA_(VERSION|NEWEST)\b|least_version\b|\bbroker_protocol_version\b'
+mode_words+='|\bPROTOCOL_SETTING\b|"inter\.broker\.protocol\.version"'
+may_see_mode='^(src|include)/(io|wire|core/model)/|^src/app/session/session_live\.c$|^src/core/cluster/(behaviour|releases)\.c$'
+may_see_mode+='|^include/core/cluster/(cluster|event|releases|types/broker_info|types/features)\.h$'
+words_only_in "only the sources, the model, behaviour.c and releases.c know the mode or a Kafka version" "$mode_words" "$may_see_mode"
 
 # The exceptions wire the sources, have the field czxid of files and output, or delete /controller.
 # Every other file asks core/cluster: a fact, freshness.h or identity.h.

@@ -63,6 +63,8 @@ console_start 120x24 KAFOPS_VIEW=topics replay outage.trace --speed 0
 ok 'a trace of version 2 plays to its end' wait_text 'end of replay'
 ok '... where a broker is down' wait_text '2/3 brokers'
 ok '... and has the sizes' wait_text -E 'orders .* 229 MiB'
+keys 3
+ok '... and claims no exact version' wait_text 'Kafka 3.3 or later'
 
 # ---- selection ----
 console_start 120x24 replay deletion.trace --at 5

@@ -42,12 +42,14 @@ libcore_a_SOURCES = \
 	include/core/cluster/quorum.h \
 	include/core/cluster/rate_gauge.h \
 	include/core/cluster/reads.def \
+	include/core/cluster/releases.h \
 	include/core/cluster/severity.h \
 	include/core/cluster/tool_command.h \
 	include/core/cluster/traffic_answer.h \
 	include/core/cluster/transitions.h \
 	include/core/cluster/types/broker_info.h \
 	include/core/cluster/types/config.h \
+	include/core/cluster/types/features.h \
 	include/core/cluster/types/id_list.h \
 	include/core/cluster/types/ids.h \
 	include/core/cluster/types/step.h \
@@ -239,10 +241,12 @@ libcore_a_SOURCES = \
 	src/core/cluster/polls.c \
 	src/core/cluster/quorum.c \
 	src/core/cluster/rate_gauge.c \
+	src/core/cluster/releases.c \
 	src/core/cluster/tool_command.c \
 	src/core/cluster/transitions.c \
 	src/core/cluster/types/broker_info.c \
 	src/core/cluster/types/config.c \
+	src/core/cluster/types/features.c \
 	src/core/cluster/types/id_list.c \
 	src/core/cluster/types/ids.c \
 	src/core/cluster/unlisted.c \
@@ -328,6 +332,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_order.c \
 	src/core/model/model_priv.h \
 	src/core/model/model_refuser.c \
+	src/core/model/model_releases.c \
 	src/core/model/model_requests.c \
 	src/core/model/model_topics.c \
 	src/core/model/model_transitions.c \

@@ -65,6 +65,7 @@ libview_a_SOURCES = \
 	include/view/text/share_text.h \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
+	include/view/text/version_text.h \
 	include/view/topics/partition_fields.h \
 	include/view/topics/preview_list.h \
 	include/view/topics/rescue_text.h \
@@ -80,6 +81,8 @@ libview_a_SOURCES = \
 	src/view/brokers/dir_fillers.h \
 	src/view/brokers/dir_list.c \
 	src/view/brokers/dir_replica_list.c \
+	src/view/brokers/version_lines.c \
+	src/view/brokers/version_lines.h \
 	src/view/brokers/whatif_consent.c \
 	src/view/brokers/whatif_list.c \
 	src/view/brokers/whatif_text.c \
@@ -212,6 +215,7 @@ libview_a_SOURCES = \
 	src/view/text/share_text.c \
 	src/view/text/topic_facts.c \
 	src/view/text/under_text.c \
+	src/view/text/version_text.c \
 	src/view/topics/config_list.c \
 	src/view/topics/partition_fields.c \
 	src/view/topics/partition_list.c \

@@ -18,6 +18,7 @@ libwire_a_SOURCES = \
 	include/wire/quorum.h \
 	include/wire/read.h \
 	include/wire/reassign.h \
+	include/wire/release.h \
 	include/wire/sasl.h \
 	include/wire/survey.h \
 	include/wire/validate.h \
@@ -50,6 +51,7 @@ libwire_a_SOURCES = \
 	src/wire/pass.c \
 	src/wire/quorum.c \
 	src/wire/reassign.c \
+	src/wire/release.c \
 	src/wire/sasl.c \
 	src/wire/survey/batches.c \
 	src/wire/survey/topic_configs.c \

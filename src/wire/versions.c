@@ -2,17 +2,17 @@
 #include "wire/versions.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "wire/code.h"
 #include "wire/pass.h"
-#include "core/cluster/types/broker_info.h"
 
 enum { RANGES };
-enum { FEATURES_EPOCH_TAG = 1, MIGRATION_READY_TAG = 3 };
+enum { SUPPORTED_TAG, FEATURES_EPOCH_TAG, FINALIZED_TAG, MIGRATION_READY_TAG };
 
 void wire_versions_encode(struct wire_writer *wr, int16_t version, const char *software, const char *software_version)
 {
-	assert(version <= WIRE_VERSIONS_USUAL);
+	assert(version <= WIRE_VERSIONS_ALL_FEATURES);
 	if (version >= 3) {
 		wire_put_string(wr, software, "client software name");
 		wire_put_string(wr, software_version, "client software version");
@@ -27,6 +27,54 @@ void wire_versions_encode_check(struct wire_writer *wr, const char *software, co
 	wire_put_string(wr, cluster_id, "cluster id");
 	wire_put_i32(wr, broker);
 	wire_put_tags(wr);
+}
+
+/* A reader of the field with this tag. `tags` stands before the tagged fields. False: there is none. */
+static bool find_tagged(struct wire_reader tags, uint32_t tag, struct wire_reader *field)
+{
+	uint32_t n = tags.is_flexible ? wire_get_uvarint(&tags, "tagged fields") : 0;
+
+	for (; n > 0; n--) {
+		bool is_wanted = wire_get_uvarint(&tags, "tag") == tag;
+		uint32_t size = wire_get_uvarint(&tags, "tag size");
+
+		if (!wire_reader_ok(&tags) || size > wire_reader_left(&tags))
+			return false;
+		if (is_wanted) {
+			wire_reader_init(field, tags.data + tags.at, size, true);
+			return true;
+		}
+		tags.at += size;
+	}
+	return false;
+}
+
+/* A supported feature has its lowest level first, and a finalized one its highest. A broken entry ends the list. */
+static void read_features(const struct wire_reader *tags, uint32_t tag, struct features *features)
+{
+	struct wire_reader rd;
+
+	if (!find_tagged(*tags, tag, &rd))
+		return;
+	for (uint32_t n = wire_get_count(&rd, 6, 6, "features"); n > 0; n--) {
+		struct wire_span span = wire_get_string(&rd, "feature");
+		int16_t first = wire_get_i16(&rd, "level");
+		int16_t second = wire_get_i16(&rd, "level");
+		char name[FEATURE_NAME_MAX] = "";
+
+		wire_skip_tags(&rd);
+		if (!wire_reader_ok(&rd) || first < 0 || second < 0)
+			return;
+		if (span.n >= sizeof(name))
+			continue;
+		memcpy(name, span.s, span.n);
+		struct feature *feature = features_need(features, name);
+
+		if (feature && tag == SUPPORTED_TAG)
+			feature->supported = second;
+		else if (feature)
+			feature->finalized = first;
+	}
 }
 
 static void read_answer(struct wire_pass *ps, void *out)
@@ -52,37 +100,17 @@ static void read_answer(struct wire_pass *ps, void *out)
 	}
 	if (version >= 1)
 		vs->throttle_ms = wire_get_i32(rd, "throttle time");
+	read_features(rd, FINALIZED_TAG, &vs->features);
+	read_features(rd, SUPPORTED_TAG, &vs->features);
 	struct wire_reader tags = *rd;
 
 	vs->is_migrating = wire_get_tagged(&tags, MIGRATION_READY_TAG, 1) > 0;
-	vs->features_epoch = wire_get_tagged(rd, FEATURES_EPOCH_TAG, sizeof(int64_t));
+	vs->features.epoch = wire_get_tagged(rd, FEATURES_EPOCH_TAG, sizeof(int64_t));
 }
 
 bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_versions *out, struct err *err)
 {
 	return wire_pass_twice(rd, version, ar, WIRE_API_VERSIONS, read_answer, out, sizeof(*out), err);
-}
-
-int wire_versions_least_kafka(const struct wire_versions *vs)
-{
-	static const struct {
-		int16_t key, version;
-		int kafka;
-	} firsts[] = {
-		{ 18, 4, KAFKA_VERSION(3, 9) }, /* ApiVersions, KAFKA-17011 */
-		{ 1, 16, KAFKA_VERSION(3, 7) }, /* Fetch, KIP-951 */
-		{ 1, 14, KAFKA_VERSION(3, 5) }, /* Fetch, KIP-405 */
-		{ 55, 1, KAFKA_VERSION(3, 3) }, /* DescribeQuorum, KIP-836 */
-		{ 50, 0, KAFKA_VERSION(2, 7) }, /* DescribeUserScramCredentials, KIP-554 */
-		{ 48, 0, KAFKA_VERSION(2, 6) }, /* DescribeClientQuotas, KIP-546 */
-		{ 45, 0, KAFKA_VERSION(2, 4) }, /* AlterPartitionReassignments, KIP-455 */
-	};
-
-	for (size_t f = 0; f < sizeof(firsts) / sizeof(*firsts); f++)
-		for (uint32_t i = 0; i < vs->n; i++)
-			if (vs->v[i].key == firsts[f].key && vs->v[i].max >= firsts[f].version)
-				return firsts[f].kafka;
-	return 0;
 }
 
 bool wire_versions_are_foreign(const struct wire_versions *vs)

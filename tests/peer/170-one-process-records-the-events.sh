@@ -68,12 +68,12 @@ is 'a damaged line is reported' "$(warnings)" '0 "Some events are lost, because 
 is '... and the other events remain' "$(events | cut -d' ' -f1-3)" 'gap isr-shrunk isr-expanded'
 echo rubbish >"$file"
 alone events --watch --for 0.1 >/dev/null 2>&1
-is 'a writer sets a file aside that is no history' "$(cat "$file.bad") $(head -n 1 "$file" | xargs)" 'rubbish kafops-events 4'
-printf 'kafops-events\t5\n' >"$file"
+is 'a writer sets a file aside that is no history' "$(cat "$file.bad") $(head -n 1 "$file" | xargs)" 'rubbish kafops-events 5'
+printf 'kafops-events\t6\n' >"$file"
 alone events --watch --for 0.1 >/dev/null 2>&1
-is 'a file of a newer version stays as it is' "$(xargs <"$file")" 'kafops-events 5'
+is 'a file of a newer version stays as it is' "$(xargs <"$file")" 'kafops-events 6'
 is '... with a warning' "$(warnings)" \
-    "0 \"Events are neither loaded nor saved: can't read FILE: a newer kafops wrote it, in format 5.\""
+    "0 \"Events are neither loaded nor saved: can't read FILE: a newer kafops wrote it, in format 6.\""
 
 rm "$file"
 watch full

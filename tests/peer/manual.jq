@@ -22,6 +22,8 @@ def reader($topic; $count; $offset): {
     id: "MkU3OEVBNTcwNTJENDM2Qk",
     kraft: true,
     apis: {dirs: [0, 4], fetch: [0, 16]},
+    supported: {"metadata.version": [1, 19]},
+    finalized: {"metadata.version": 19},
     settings: {"min.insync.replicas": {value: "2"}},
     brokers: [range(1; 5)] | by_number({log_dirs: {"/d": null, "/data/d1": "share", "/data/d2": "share"}}),
     topics: {

@@ -62,6 +62,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_properties.c \
 	tests/unit/core/test_record.c \
 	tests/unit/core/test_released_runs.c \
+	tests/unit/core/test_releases.c \
 	tests/unit/core/test_run.c \
 	tests/unit/core/test_run_alarm.c \
 	tests/unit/core/test_run_alone.c \
@@ -105,6 +106,7 @@ tests_unit_wire_unit_SOURCES = \
 	tests/unit/wire/test_wire_logdirs.c \
 	tests/unit/wire/test_wire_metadata.c \
 	tests/unit/wire/test_wire_reassign.c \
+	tests/unit/wire/test_wire_release.c \
 	tests/unit/wire/test_wire_sasl.c \
 	tests/unit/wire/test_wire_topics.c \
 	tests/unit/wire/test_wire_vectors.c \
@@ -141,6 +143,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_overview_page.c \
 	tests/unit/view/test_overview_panes.c \
 	tests/unit/view/test_plan_matrix.c \
+	tests/unit/view/test_version_text.c \
 	tests/unit/view/test_wall.c \
 	tests/unit/view/test_partition_list.c \
 	tests/unit/view/test_plan_form.c \

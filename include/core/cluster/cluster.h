@@ -165,6 +165,7 @@ struct broker {
 	mono_ms dir_rate_seen;    /* when its rate for moves between log dirs was seen to change; {0}: it is as it was first read */
 	/* By its own word. */
 	struct link_info link;
+	mono_ms release_since;    /* when `link` first showed this release; {0}: the broker may have restarted since */
 	struct fact disks_fact;   /* of the last answer, or of its refusal */
 	char *disks_why;
 	struct disks *disks;      /* of the last answer that told them; NULL: none so far */

@@ -26,6 +26,7 @@
 #include "core/cluster/polls.h"
 #include "core/cluster/quorum.h"
 #include "core/cluster/traffic_answer.h"
+#include "core/cluster/types/features.h"
 #include "core/cluster/types/ids.h"
 #include "core/cluster/types/step.h"
 #include "core/zookeeper/zkdata.h"
@@ -94,12 +95,14 @@ struct link_info {
 	int32_t tries;           /* attempts since it was last up */
 	mono_ms last_answer;     /* {0} when there was none */
 	dur_ms latency;          /* of the last answer, -1 unknown */
-	int32_t least_version;   /* of Kafka, by the APIs that the broker offers (KAFKA_VERSION); 0 unknown */
+	int32_t least_version;   /* of Kafka, by the levels and APIs that the broker offers (KAFKA_VERSION); 0 unknown */
+	uint8_t release_match;   /* enum release_match, of least_version */
+	int16_t metadata_level;  /* the highest metadata.version that it supports; 0: none, or unknown */
 	bool is_kraft;           /* by the same APIs; false if unknown */
 	bool lacks_config_api;   /* it offers no IncrementalAlterConfigs; false unless LINK_UP, and in a replay */
 	bool lacks_fixed_expiry; /* its OffsetCommit takes no retention time; false in the same cases */
-	bool is_other_server;    /* its requests show that it isn't Apache Kafka; false in the same cases */
-	bool is_migrating;       /* it is set up for a migration to KRaft; false in the same cases */
+	bool is_other_server;    /* its requests show that it isn't Apache Kafka; false unless LINK_UP */
+	bool is_migrating;       /* it is set up for a migration to KRaft; false unless LINK_UP, and in a replay */
 	bool keeps_offsets;      /* it offers no OffsetDelete; false in the same cases */
 	bool has_cordons;        /* its DescribeLogDirs reports them; false in the same cases */
 	bool is_plain;           /* without TLS and login; false in a replay */
@@ -217,6 +220,7 @@ struct event {
 	mono_ms quiet_since; /* EV_APPLIED: the log has had only ticks since then; {0}: unknown */
 	mono_ms reached;     /* EV_APPLIED: a broker had reported this offset by then; {0}: unknown */
 	bool is_overtaken;   /* EV_APPLIED: another broker has reported a higher offset */
+	struct features *features; /* EV_APPLIED, and the first EV_LINK of a connection that is up; NULL: none */
 	struct confirmation confirmation; /* in each event of the kafka thread */
 	int32_t id;          /* broker or partition, -1 when none */
 	char *name;          /* topic or entity, NULL when none */

@@ -7,6 +7,7 @@
 
 #include "base/units.h"
 #include "core/cluster/delays.h"
+#include "core/cluster/types/features.h"
 #include "core/cluster/types/ids.h"
 
 struct cluster;
@@ -72,7 +73,8 @@ struct kraft_facts {
 	enum standstill standstill;
 	struct fact fenced_fact; /* of broker.registration; absent before Kafka 4.0 */
 	char *fenced_why;
-	struct ids unregistered; /* by this process */
+	struct ids unregistered;  /* by this process */
+	struct features features; /* with the highest epoch so far; empty: unknown */
 };
 
 void quorum_fini(struct quorum *quorum);

@@ -29,6 +29,8 @@ enum transition_kind {
 	TRANSITION_UNCLEAN_ELECTION, /* topic, partition; number: the leader, ids: the ISR */
 	TRANSITION_SHORTER_COPY,     /* topic, partition, broker; bytes */
 	TRANSITION_GROUP,            /* name; text: its state. NULL: unknown before, or gone */
+	TRANSITION_RELEASE,          /* broker; text: "4.1" */
+	TRANSITION_FEATURE,          /* name, and broker if it is a setting; text: the level */
 };
 
 struct transition_value {

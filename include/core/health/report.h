@@ -49,6 +49,8 @@ enum health_kind {
 	HEALTH_LEFTOVER_THROTTLE,
 	HEALTH_FEW_REPLICAS,
 	HEALTH_LISTENERS_DIFFER,
+	HEALTH_VERSIONS_DIFFER,
+	HEALTH_NOT_FINALIZED,
 	HEALTH_PROBLEM,
 	HEALTH_NOT_PREFERRED,
 	/* Only status --group finds these, and they don't count for the headline. */

@@ -41,6 +41,8 @@ enum timeline_kind {
 	TIMELINE_DIR_FULL, /* broker; name: the log dir; after: "96 % full", or NULL if it has room
 			    */
 	TIMELINE_RUN_ATTENTION, /* run; name: the cause; after: its text. Both NULL: it has ended */
+	TIMELINE_VERSION_CHANGED, /* broker; before, after: its release */
+	TIMELINE_FEATURE_CHANGED, /* as TRANSITION_FEATURE: name, broker; before, after */
 	TIMELINE_KINDS
 };
 

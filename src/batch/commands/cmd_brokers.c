@@ -7,14 +7,14 @@
 
 static const char *const fields[] = { "broker", "state", "host", "port", "endpoints", "rack",
 	"since", "controller", "leaders", "replicas", "under_replicated_followers", "size_bytes",
-	"log_dirs", "log_dirs_offline", "bytes_in_per_s", "bytes_written_per_s", NULL };
+	"log_dirs", "log_dirs_offline", "bytes_in_per_s", "bytes_written_per_s", "version", NULL };
 
 static const char *const rate_columns[] = { "bytes_in_per_s=IN/S", "bytes_written_per_s=WRITTEN/S",
 	NULL };
 
 static const char *const table_fields[] = { "broker", "state", "host", "port", "rack", "since",
 	"controller", "leaders", "replicas", "under_replicated_followers=UNDER", "size_bytes=SIZE",
-	"log_dirs=DIRS", "log_dirs_offline=OFFL DIRS", NULL };
+	"log_dirs=DIRS", "log_dirs_offline=OFFL DIRS", "version", NULL };
 
 static void add_controllers(struct batch_job *job)
 {

@@ -5,8 +5,10 @@
 #include "base/str.h"
 #include "batch/diagnosis.h"
 #include "batch/job.h"
+#include "core/cluster/releases.h"
 #include "core/configs/owners.h"
 #include "core/settings/client_config.h"
+#include "view/text/version_text.h"
 #include "view/zookeeper/session_text.h"
 
 enum { CELL_COLUMNS = 25 /* two of these and "option --bootstrap-server" fit in 80 */ };
@@ -81,6 +83,27 @@ static void put_owners(struct batch_job *job)
 		put_text(job, "managed_by", ow->name);
 }
 
+/* A handshake omits the supported levels of most features, and `info` sends no later ApiVersions. */
+static void put_feature(struct batch_job *job, const struct feature *feature)
+{
+	int supported = cluster_supported_level(job->cl, feature);
+
+	put_count(job, arena_printf(job->ar, "%s_finalized", feature->name), true, feature->finalized);
+	put_count(job, arena_printf(job->ar, "%s_supported", feature->name), supported >= 0, supported);
+}
+
+static void put_versions(struct batch_job *job)
+{
+	const struct features *features = &job->cl->kraft.features;
+	struct upgrade upgrade = cluster_upgrade(job->cl, job->ar);
+
+	put_text(job, "kafka_version", cluster_release_text(job->cl, job->ar));
+	if (upgrade.name)
+		put_text(job, upgrade.name, upgrade.finalized);
+	for (size_t i = 0; i < features->n; i++)
+		put_feature(job, &features->v[i]);
+}
+
 static void put_cluster(struct batch_job *job)
 {
 	const struct cluster *cl = job->cl;
@@ -93,6 +116,7 @@ static void put_cluster(struct batch_job *job)
 	put_count(job, "controller_epoch", cluster_controller_epoch(cl) >= 0, cluster_controller_epoch(cl));
 	put_text(job, "migration", migration_text(cl));
 	put_text(job, "feature_versioning", feature_text(cl));
+	put_versions(job);
 	put_count(job, "brokers_up", has_brokers, (int64_t)cluster_brokers_up(cl));
 	put_count(job, "brokers", has_brokers, (int64_t)cl->n_brokers);
 	put_count(job, "topics", has_topics, (int64_t)cl->n_topics);

@@ -3,9 +3,7 @@
 #include "core/cluster/behaviour.h"
 
 #include "base/str.h"
-#include "core/cluster/cluster.h"
-
-enum { REGISTRATION_WITH_FEATURES = 5 }; /* KIP-584, Kafka 2.7 */
+#include "core/cluster/releases.h"
 
 static const char redpanda_prefix[] = "redpanda.";
 
@@ -43,44 +41,13 @@ const char *cluster_id_distinct(const char *id)
 
 /* ---- versions; 0 is unknown ---- */
 
-static int read_part(const char **text)
-{
-	int part = 0;
-
-	for (int i = 0; i < 2 && **text >= '0' && **text <= '9'; i++)
-		part = part * 10 + *(*text)++ - '0';
-	return part;
-}
-
-static int protocol_version(const struct broker *br)
-{
-	const char *text = broker_setting(br, "inter.broker.protocol.version"); /* "2.8-IV1" */
-	int major;
-
-	if (!text)
-		return 0;
-	major = read_part(&text);
-	return *text++ == '.' ? KAFKA_VERSION(major, read_part(&text)) : 0;
-}
-
-/* The broker runs this version or a later one. */
-static int least_version(const struct broker *br)
-{
-	int least = protocol_version(br);
-
-	if (br->has_info && br->info.json_version >= REGISTRATION_WITH_FEATURES &&
-		least < KAFKA_VERSION(2, 7))
-		least = KAFKA_VERSION(2, 7);
-	return least > br->link.least_version ? least : br->link.least_version;
-}
-
 /* Of the running brokers whose version is known. */
 static int oldest_version(const struct cluster *cl)
 {
 	int oldest = 0;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
-		int version = cl->brokers[i]->up ? least_version(cl->brokers[i]) : 0;
+		int version = cl->brokers[i]->up ? broker_least_version(cl->brokers[i]) : 0;
 
 		if (version > 0 && (oldest == 0 || version < oldest))
 			oldest = version;
@@ -100,9 +67,10 @@ static enum know is_at_least(const struct broker *br, int version)
 {
 	if (!br)
 		return KNOW_UNKNOWN;
-	if (least_version(br) >= version)
+	if (broker_least_version(br) >= version)
 		return KNOW_PRESENT;
-	return br->link.least_version > 0 || protocol_version(br) > 0 ? KNOW_ABSENT : KNOW_UNKNOWN;
+	return br->link.least_version > 0 || broker_protocol_version(br) > 0 ? KNOW_ABSENT
+									     : KNOW_UNKNOWN;
 }
 
 /* ---- the cluster ---- */
@@ -157,7 +125,7 @@ bool kafka_assigns_topic_ids(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
 
-	return protocol_version(controller) >= KAFKA_VERSION(2, 8);
+	return broker_protocol_version(controller) >= KAFKA_VERSION(2, 8);
 }
 
 bool kafka_lacks_move_api(const struct cluster *cl)
@@ -210,7 +178,7 @@ bool kafka_tool_may_break_dirs(const struct cluster *cl)
 
 bool broker_lacks_move_api(const struct broker *br)
 {
-	return is_before(least_version(br), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
+	return is_before(broker_least_version(br), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
 }
 
 bool kafka_is_back_in_zookeeper(const struct cluster *cl)
@@ -236,49 +204,51 @@ enum know broker_obeys_default_rate(const struct broker *br)
 
 enum know broker_reports_isr_late(const struct broker *br)
 {
-	return is_before(protocol_version(br), KAFKA_VERSION(2, 7));
+	return is_before(broker_protocol_version(br), KAFKA_VERSION(2, 7));
 }
 
 /* KAFKA-13972. It needs the protocol of 2.6, and brokers don't report their patch version. */
 bool broker_keeps_cancelled_copies(const struct broker *br)
 {
-	return !br->link.is_kraft && protocol_version(br) >= KAFKA_VERSION(2, 6) &&
-		least_version(br) <= KAFKA_VERSION(3, 4);
+	return !br->link.is_kraft && broker_protocol_version(br) >= KAFKA_VERSION(2, 6) &&
+		broker_least_version(br) <= KAFKA_VERSION(3, 4);
 }
 
 bool broker_hides_failed_dirs(const struct broker *br)
 {
 	return br->link.is_kraft && br->disks && br->disks->n_dirs > 1 &&
-		least_version(br) < KAFKA_VERSION(3, 7);
+		broker_least_version(br) < KAFKA_VERSION(3, 7);
 }
 
 bool broker_breaks_named_dirs(const struct broker *br)
 {
-	return br->disks && br->disks->n_dirs > 1 && least_version(br) >= KAFKA_VERSION(2, 6) &&
-		least_version(br) < KAFKA_VERSION(3, 9);
+	return br->disks && br->disks->n_dirs > 1 &&
+		broker_least_version(br) >= KAFKA_VERSION(2, 6) &&
+		broker_least_version(br) < KAFKA_VERSION(3, 9);
 }
 
 bool broker_may_refuse_replicas(const struct broker *br)
 {
-	return br->disks && disks_offline(br->disks) > 0 && least_version(br) < KAFKA_VERSION(2, 7);
+	return br->disks && disks_offline(br->disks) > 0 &&
+		broker_least_version(br) < KAFKA_VERSION(2, 7);
 }
 
 bool broker_may_fail_long_names(const struct broker *br)
 {
-	return protocol_version(br) <= KAFKA_VERSION(2, 2);
+	return broker_protocol_version(br) <= KAFKA_VERSION(2, 2);
 }
 
 bool broker_may_hide_rates(const struct broker *br)
 {
-	return least_version(br) < KAFKA_VERSION(2, 5);
+	return broker_least_version(br) < KAFKA_VERSION(2, 5);
 }
 
 bool broker_may_stall_dir_moves(const struct broker *br)
 {
-	return least_version(br) < KAFKA_VERSION(3, 9);
+	return broker_least_version(br) < KAFKA_VERSION(3, 9);
 }
 
 bool broker_may_stop_cleaning(const struct broker *br)
 {
-	return least_version(br) < KAFKA_VERSION(3, 8);
+	return broker_least_version(br) < KAFKA_VERSION(3, 8);
 }

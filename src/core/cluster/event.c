@@ -166,6 +166,7 @@ void event_free(struct event **pp)
 		payload_fini(ev);
 	raw_free(&ev->raw);
 	mem_free(&ev->name);
+	mem_free(&ev->features);
 	mem_free(&ev->why);
 	ev->magic = 0;
 	mem_free(pp);

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/change/address_map.h"
 #include "core/cluster/health.h"
+#include "core/cluster/releases.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
 #include "core/health/transients.h"
@@ -48,6 +49,8 @@ static const struct {
 	[HEALTH_LEFTOVER_THROTTLE] = { "leftover-throttle", HEALTH_OK },
 	[HEALTH_FEW_REPLICAS] = { "few-replicas", HEALTH_OK },
 	[HEALTH_LISTENERS_DIFFER] = { "listeners-differ", HEALTH_OK },
+	[HEALTH_VERSIONS_DIFFER] = { "versions-differ", HEALTH_OK },
+	[HEALTH_NOT_FINALIZED] = { "upgrade-not-finalized", HEALTH_OK },
 	[HEALTH_PROBLEM] = { "problem", HEALTH_OK },
 	[HEALTH_NOT_PREFERRED] = { "not-preferred", HEALTH_OK },
 	[HEALTH_GROUP_LOSING_DATA] = { "group-losing-data", HEALTH_CRITICAL },
@@ -220,6 +223,34 @@ static void find_listeners(struct survey *su)
 		add_lacking(su,
 			found.n_unreachable > 0 ? HEALTH_LISTENER_MISSING : HEALTH_LISTENERS_DIFFER,
 			&found.lacking, arena_printf(su->ar, "the listener %s", found.name));
+}
+
+static void find_older_brokers(struct survey *su)
+{
+	enum { NAMED = 8 };
+	struct release_range range = cluster_releases(su->cl);
+	struct ids older = { 0 };
+
+	su->of[HEALTH_VERSIONS_DIFFER].is_undecided = !range.is_whole;
+	cluster_older_brokers(su->cl, range.newest, &older);
+	if (older.n > 0)
+		add(su, HEALTH_VERSIONS_DIFFER, older.n,
+			arena_printf(su->ar, "%s %s not upgraded to Kafka %s",
+				older.n == 1 ? "broker" : "brokers",
+				ids_listed(&older, NAMED, su->ar),
+				release_name(range.newest, su->ar)));
+	ids_fini(&older);
+}
+
+static void find_pending_upgrade(struct survey *su)
+{
+	struct upgrade upgrade = cluster_upgrade(su->cl, su->ar);
+
+	su->of[HEALTH_NOT_FINALIZED].is_undecided = upgrade.is_pending == KNOW_UNKNOWN;
+	if (upgrade.is_pending == KNOW_PRESENT)
+		add(su, HEALTH_NOT_FINALIZED, 1,
+			arena_printf(su->ar, "upgrade to %s not finalized: %s is %s",
+				upgrade.supported, upgrade.name, upgrade.finalized));
 }
 
 /* For the clients of kafops's own listener, a broker without it is down. */
@@ -568,6 +599,8 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 	find_controllers(&su);
 	find_brokers(&su);
 	find_listeners(&su);
+	find_older_brokers(&su);
+	find_pending_upgrade(&su);
 	find_slow(&su);
 	find_filling(&su);
 	find_full(&su);

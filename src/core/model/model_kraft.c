@@ -139,6 +139,8 @@ void model_applied(struct model *md, struct event *ev)
 			kraft->advanced =
 				mono_latest(kraft->advanced, mono_earliest(ev->reached, ev->seen));
 	}
+	if (ev->features)
+		model_take_features(md, ev->features);
 	judge(md, ev->seen);
 	if (kraft->standstill == STANDSTILL_NONE)
 		confirm_metadata(&md->cl, ev);
@@ -152,8 +154,10 @@ bool model_is_older_view(struct model *md, const struct event *ev)
 	if (md->cl.metadata_fact.know == KNOW_UNKNOWN)
 		return false;
 	/* Another cluster has another log. */
-	if (md->cl.foreign_id || !str_same(md->cl.cluster_id, ev->u.metadata->md.cluster_id))
+	if (md->cl.foreign_id || !str_same(md->cl.cluster_id, ev->u.metadata->md.cluster_id)) {
 		kraft->advanced = (mono_ms){ 0 };
+		kraft->features = (struct features){ 0 };
+	}
 	return kraft->advanced.ms && (ev->id != kraft->broker || kraft->applied < kraft->newest);
 }
 
@@ -163,8 +167,10 @@ static void compare_offsets(struct kraft_facts *kraft, const struct event *ev)
 
 	/* The cluster was set up again with the same id. */
 	if (is_later && ev->u.quorum.high_watermark > 0 &&
-		ev->u.quorum.high_watermark < kraft->newest)
+		ev->u.quorum.high_watermark < kraft->newest) {
 		kraft->newest = kraft->applied;
+		kraft->features = (struct features){ 0 };
+	}
 	int64_t committed = ev->u.quorum.high_watermark - 1;
 	bool is_lower = kraft->applied < committed && kraft->applied < kraft->compared.offset;
 

@@ -802,10 +802,10 @@ void model_link(struct model *md, struct event *ev)
 	if (md->cl.n_links_up == 1 && br->link.state == LINK_UP && ev->u.link->state != LINK_UP && cluster_was_read(&md->cl))
 		model_suspect_start(md);
 	md->cl.n_links_up -= br->link.state == LINK_UP;
-	if (ev->u.link->state != LINK_UP) {
-		ev->u.link->least_version = br->link.least_version;
-		ev->u.link->is_kraft = br->link.is_kraft;
-	}
+	model_take_release(md, br, ev->u.link);
+	/* The poll's answer also has the features that a handshake omits. */
+	if (ev->features && !md->cl.kraft.advanced.ms)
+		model_take_features(md, ev->features);
 	if (md->cl.mode != MODE_ZOOKEEPER && br->up && answers_again(br, ev->u.link))
 		md->cl.doubt_ended_at = ev->seen;
 	br->link = *ev->u.link;
@@ -868,6 +868,7 @@ void model_broker_settings(struct model *md, struct event *ev)
 	md->bits |= CHG_BROKERS | CHG_METADATA;
 	if (ev->know != KNOW_PRESENT)
 		return;
+	model_note_protocol(md, br, &ev->u.config);
 	kafka_config_fini(&br->settings);
 	br->settings = ev->u.config;
 	memset(&ev->u.config, 0, sizeof(ev->u.config));

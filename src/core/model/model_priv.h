@@ -153,6 +153,12 @@ void model_unregistered(struct model *md, int32_t id);
 /* The Metadata of `ev` is from a broker that hasn't applied all that the model shows. */
 bool model_is_older_view(struct model *md, const struct event *ev);
 
+/* model_releases.c. Call these before the model stores the link or the settings. */
+/* A link that isn't up gets the release of the last connection. */
+void model_take_release(struct model *md, struct broker *br, struct link_info *link);
+void model_take_features(struct model *md, const struct features *fresh);
+void model_note_protocol(struct model *md, const struct broker *br, const struct kafka_config *fresh);
+
 /* model_forget.c */
 /* The brokers turned out to be of another cluster, or this one another, as `ev` tells: nothing they said is kept. */
 void model_forget_reported(struct model *md, const struct event *ev);

@@ -56,6 +56,8 @@ void model_note_broker(struct model *md, struct broker *br, bool is_up)
 		return;
 	model_note(md, (struct transition){ kind, .broker = br->id });
 	br->recalled = (struct since){ 0 };
+	if (br->link.state != LINK_UP)
+		br->release_since = (mono_ms){ 0 };
 	if (md->cl.zk.loaded_once)
 		unlist_broker(&md->cl.listed_brokers, br->id);
 	if (is_up && br->disks)

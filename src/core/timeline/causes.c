@@ -214,6 +214,16 @@ static void take_group(struct causes *cs, const struct transition *tr)
 	seal(cause);
 }
 
+static void take_upgrade(struct causes *cs, enum timeline_kind kind, const struct transition *tr)
+{
+	struct open_cause *cause = begin(cs, kind, tr->broker, tr->at);
+
+	timeline_set_text(&cause->en->ev.name, tr->name);
+	timeline_set_text(&cause->en->ev.before, tr->before.text);
+	timeline_set_text(&cause->en->ev.after, tr->after.text);
+	seal(cause);
+}
+
 static void set_broker_text(const char **text, int32_t broker)
 {
 	char number[IDS_MAX];
@@ -731,6 +741,12 @@ static void take(struct causes *cs, const struct transition *tr, wall_ms now)
 		break;
 	case TRANSITION_GROUP:
 		take_group(cs, tr);
+		break;
+	case TRANSITION_RELEASE:
+		take_upgrade(cs, TIMELINE_VERSION_CHANGED, tr);
+		break;
+	case TRANSITION_FEATURE:
+		take_upgrade(cs, TIMELINE_FEATURE_CHANGED, tr);
 		break;
 	}
 }

@@ -133,6 +133,10 @@ static bool has_same_subject(const struct timeline_event *ev, const struct trans
 		return ev->kind == TIMELINE_DIR_OFFLINE || ev->kind == TIMELINE_DIR_ONLINE;
 	if (tr->kind == TRANSITION_LOG_DIR_FULL)
 		return ev->kind == TIMELINE_DIR_FULL;
+	if (tr->kind == TRANSITION_RELEASE)
+		return ev->kind == TIMELINE_VERSION_CHANGED;
+	if (tr->kind == TRANSITION_FEATURE)
+		return ev->kind == TIMELINE_FEATURE_CHANGED;
 	if (tr->kind == TRANSITION_CONFIG)
 		return ev->kind == TIMELINE_CONFIG_CHANGED && has_row(ev, tr);
 	return ev->kind == TIMELINE_DATA_LOST && has_row(ev, tr);
@@ -153,6 +157,8 @@ static bool may_be_older(const struct transition *tr, wall_ms than)
 		return !tr->topic || tr->at.ms - tr->unseen <= than.ms;
 	if (tr->kind == TRANSITION_SHORTER_COPY || tr->kind == TRANSITION_LOG_DIR_FULL)
 		return tr->at.ms - DISK_POLL_MS <= than.ms;
+	if (tr->kind == TRANSITION_RELEASE || tr->kind == TRANSITION_FEATURE)
+		return true;
 	return tr->kind == TRANSITION_LOG_DIR || tr->kind == TRANSITION_GROUP;
 }
 

@@ -41,7 +41,7 @@ static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-dow
 	"partitions-added", "topic-created", "topic-deleted", "topic-recreated", "config-changed",
 	"move-started", "move-ended", "deletion-started", "deletion-ended", "dir-offline",
 	"dir-online", "kafops-change", "gap", "data-lost", "group-state-changed", "broker-silent",
-	"dir-full", "run-needs-attention" };
+	"dir-full", "run-needs-attention", "version-changed", "feature-changed" };
 
 const char *timeline_kind_name(enum timeline_kind kind)
 {

@@ -8,7 +8,7 @@
 #include "lines.h"
 
 #define NAME "kafops-events"
-#define FORMAT 4 /* an older writer would drop the kinds and fields that it doesn't know */
+#define FORMAT 5 /* an older writer would drop the kinds and fields that it doesn't know */
 #define UNTIL "until"
 
 enum { IS_RECONSTRUCTED = 1, IS_OPEN = 2 };

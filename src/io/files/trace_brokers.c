@@ -17,6 +17,10 @@ static const char *const map_words[] = {
 	[LINK_MAP_RIGHT] = "right", [LINK_MAP_UNCHECKED] = "unchecked", [LINK_MAP_WRONG] = "wrong"
 };
 
+static const char *const match_words[] = {
+	[RELEASE_AT_LEAST] = "at least", [RELEASE_EXACT] = "exact", [RELEASE_BEYOND] = "beyond"
+};
+
 /* ---- writing ------------------------------------------------------------------------- */
 
 static void put_link(json_t *obj, const struct event *ev)
@@ -30,6 +34,12 @@ static void put_link(json_t *obj, const struct event *ev)
 	json_put(obj, "latency", json_integer(li->latency));
 	if (li->least_version)
 		json_put(obj, "least_version", json_integer(li->least_version));
+	if (li->release_match != RELEASE_AT_LEAST)
+		json_put(obj, "release_match", json_text(match_words[li->release_match]));
+	if (li->metadata_level)
+		json_put(obj, "metadata_level", json_integer(li->metadata_level));
+	if (li->is_other_server)
+		json_put(obj, "other_server", json_true());
 	if (li->is_kraft)
 		json_put(obj, "kraft", json_true());
 	if (li->step != STEP_NONE && li->error[0] && !li->is_held)
@@ -72,8 +82,8 @@ static bool get_cut(const json_t *obj, const char *key, char *out, size_t size, 
 static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, wall_ms wall, struct err *err)
 {
 	struct link_info li = { .latency = -1 };
-	int64_t age = -1;
-	size_t state, map = LINK_UNMAPPED;
+	int64_t age = -1, level = 0;
+	size_t state, map = LINK_UNMAPPED, match = RELEASE_AT_LEAST;
 
 	if (!trace_need_word(obj, "state", trace_link_words, TRACE_N_WORDS(trace_link_words), &state, err) ||
 	    (json_object_get(obj, "map") && !trace_need_word(obj, "map", map_words, TRACE_N_WORDS(map_words), &map, err)) ||
@@ -81,11 +91,17 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 	    !json_opt_i64(obj, "last_answer_age", 0, INT64_MAX / 2, &age, err) ||
 	    !json_opt_i64(obj, "latency", -1, INT32_MAX, &li.latency, err) ||
 	    !json_opt_i32(obj, "least_version", 0, &li.least_version, err) ||
+	    (json_object_get(obj, "release_match") &&
+	     !trace_need_word(obj, "release_match", match_words, TRACE_N_WORDS(match_words), &match, err)) ||
+	    !json_opt_i64(obj, "metadata_level", 0, INT16_MAX, &level, err) ||
 	    !get_cut(obj, "address", li.address, sizeof(li.address), err) ||
 	    !get_cut(obj, "error", li.error, sizeof(li.error), err))
 		return NULL;
 	li.state = (uint8_t)state;
 	li.map = (uint8_t)map;
+	li.release_match = (uint8_t)match;
+	li.metadata_level = (int16_t)level;
+	li.is_other_server = json_is_true(json_object_get(obj, "other_server"));
 	li.is_kraft = json_is_true(json_object_get(obj, "kraft"));
 	for (enum link_step step = 0; step < LINK_STEPS; step++)
 		if (str_same(json_string_value(json_object_get(obj, "step")), link_step_word(step)))

@@ -9,7 +9,7 @@
 #include "base/units.h"
 #include "io/polls/read.h"
 
-enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 2 };
+enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 3 };
 
 /* A day of a busy cluster has a tenth of this. */
 #define TRACE_FILE_MAX_BYTES ((int64_t)4 * 1024 * 1024 * 1024)

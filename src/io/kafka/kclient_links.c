@@ -79,7 +79,11 @@ void klink_tell(struct klink *ln)
 
 	/* Until the check of the map, another broker may have answered. */
 	if (ln->conn && kconn_map(ln->conn) != LINK_MAP_PENDING && kconn_map(ln->conn) != LINK_MAP_WRONG) {
-		li.least_version = kconn_least_version(ln->conn);
+		struct wire_release release = kconn_release(ln->conn);
+
+		li.least_version = release.version;
+		li.release_match = (uint8_t)release.match;
+		li.metadata_level = release.metadata_level;
 		li.is_kraft = kconn_is_kraft(ln->conn);
 	}
 	if (ln->conn && kconn_state(ln->conn) == KCONN_READY)
@@ -91,8 +95,13 @@ void klink_tell(struct klink *ln)
 	servers_text(ln->host, ln->port, li.address, sizeof(li.address));
 	if (ln->state != LINK_UP || ln->answering == ANSWERS_NOT)
 		put_error(ln, &li);
+	struct event *ev = event_link(klink_broker(ln), &li, ln->kc->now, clock_wall());
+
+	/* A batch command rarely polls the applied offset, so it needs the levels of the handshake. */
+	if (ln->state == LINK_UP && li.is_kraft && ln->up_at.ms == ln->kc->now.ms)
+		ev->features = mem_dup(kconn_features(ln->conn), sizeof(*ev->features));
 	ln->told_at = ln->kc->now;
-	kclient_emit(ln->kc, event_link(klink_broker(ln), &li, ln->kc->now, clock_wall()));
+	kclient_emit(ln->kc, ev);
 }
 
 static void set_state(struct klink *ln, enum link_state state)
@@ -156,7 +165,7 @@ static void on_up(struct klink *ln)
 		schedule_kraft(ln->kc->polls);
 		schedule_offset(ln->kc->polls, ln->id, kconn_applied_offset(ln->conn), ln->kc->now);
 		ln->applied_asked = ln->listened;
-		schedule_handshake(ln->kc->polls, ln->id, kconn_least_version(ln->conn));
+		schedule_handshake(ln->kc->polls, ln->id, kconn_release(ln->conn).version);
 	}
 	schedule_link(ln->kc->polls, ln->id, LINK_UP, ln->kc->now);
 	set_state(ln, LINK_UP);

@@ -253,9 +253,9 @@ mono_ms kconn_deadline(const struct kconn *kc)
 
 /* ---- requests --------------------------------------------------------------------------------- */
 
-int kconn_least_version(const struct kconn *kc)
+struct wire_release kconn_release(const struct kconn *kc)
 {
-	return kc->versions ? wire_versions_least_kafka(kc->versions) : 0;
+	return kc->versions ? wire_release_of(kc->versions) : (struct wire_release){ 0 };
 }
 
 bool kconn_is_kraft(const struct kconn *kc)
@@ -275,7 +275,12 @@ bool kconn_is_foreign(const struct kconn *kc)
 
 int64_t kconn_applied_offset(const struct kconn *kc)
 {
-	return kc->versions->features_epoch;
+	return kc->versions->features.epoch;
+}
+
+const struct features *kconn_features(const struct kconn *kc)
+{
+	return &kc->versions->features;
 }
 
 bool kconn_choose(const struct kconn *kc, enum wire_api api, int16_t *version, struct err *err)

@@ -28,6 +28,7 @@
 #include "core/cluster/event.h"
 #include "wire/api.h"
 #include "wire/buf.h"
+#include "wire/release.h"
 
 struct client_login;
 struct err;
@@ -85,14 +86,16 @@ mono_ms kconn_deadline(const struct kconn *kc);
 /* Reads, calls back, writes. False after a failure. */
 bool kconn_on_ready(struct kconn *kc, mono_ms now, struct err *err) __attribute__((warn_unused_result));
 
-/* wire_versions_least_kafka of the broker; 0 before it has answered. */
-int kconn_least_version(const struct kconn *kc);
+/* Unknown before the broker has answered. */
+struct wire_release kconn_release(const struct kconn *kc);
 bool kconn_is_kraft(const struct kconn *kc);
 bool kconn_is_migrating(const struct kconn *kc);
 /* The server isn't Apache Kafka (wire_versions_are_foreign). */
 bool kconn_is_foreign(const struct kconn *kc);
 /* When ready, in KRaft mode: the applied offset at the handshake; -1: none. */
 int64_t kconn_applied_offset(const struct kconn *kc);
+/* When ready: the feature levels at the handshake. */
+const struct features *kconn_features(const struct kconn *kc);
 /* When ready. The highest version that both speak (wire_api_choose). */
 bool kconn_choose(const struct kconn *kc, enum wire_api api, int16_t *version, struct err *err) __attribute__((warn_unused_result));
 /* When ready. A request, begun; the writer is the kconn's. */

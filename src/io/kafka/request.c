@@ -59,8 +59,8 @@ bool request_choose(const struct kclient *kc, const struct kconn *conn, enum wir
 	/* Versions 10 and 11 only add topic ids, which ZooKeeper has too. */
 	if (api == WIRE_METADATA && !kc->opt.is_alone && (*version == 10 || *version == 11))
 		*version = 9;
-	if (api == WIRE_API_VERSIONS && *version > WIRE_VERSIONS_USUAL)
-		*version = WIRE_VERSIONS_USUAL;
+	if (api == WIRE_API_VERSIONS && *version > WIRE_VERSIONS_ALL_FEATURES)
+		*version = WIRE_VERSIONS_ALL_FEATURES;
 	return true;
 }
 

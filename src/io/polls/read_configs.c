@@ -22,7 +22,7 @@ static const char *const keys[] = {
 	"delete.topic.enable",
 	"follower.replication.throttled.rate",
 	"inter.broker.listener.name",
-	"inter.broker.protocol.version",
+	PROTOCOL_SETTING,
 	SETTING_BARRIER,
 	"leader.replication.throttled.rate",
 	"listener.security.protocol.map",

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The polls of a KRaft cluster: a broker's applied offset, the quorum, and the fenced brokers. */
+/* The polls of a KRaft cluster: the applied offset and levels, the quorum, and fenced brokers. */
 #include <stdlib.h>
 
 #include "base/mem.h"
@@ -24,10 +24,12 @@ static struct event *decode_applied(
 		return NULL;
 	if (body.error != WIRE_NO_ERROR)
 		return read_error(answer, body.error, NULL, err);
-	if (body.features_epoch < 0)
+	if (body.features.epoch < 0)
 		return read_event(answer, "the broker reports no applied offset");
 	ev = read_event(answer, NULL);
-	ev->u.number = body.features_epoch;
+	ev->u.number = body.features.epoch;
+	if (body.features.n > 0)
+		ev->features = mem_dup(&body.features, sizeof(body.features));
 	return ev;
 }
 

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "broker_traffic.h"
+#include "core/cluster/releases.h"
+#include "version_lines.h"
 #include "view/list/rate_fields.h"
 #include "view/list/view.h"
 #include "view/list/view_needs.h"
@@ -13,6 +15,7 @@
 #include "view/polled/quorum_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
+#include "view/text/version_text.h"
 
 static enum know alive(const struct item *it)
 {
@@ -179,6 +182,27 @@ static struct value get_rack(const struct item *it)
 						 : value_none(has_info(it));
 }
 
+/* The screen keeps the last version of a broker that is down. Batch needs a current one. */
+static struct value get_version(const struct item *it)
+{
+	struct release release = broker_release(it->cl, it->br);
+	const char *text = broker_version_text(it->cl, it->br, it->ar);
+
+	if (broker_release_is_current(it->br))
+		return value_ranked(release.version, CELL_NORMAL, text);
+	if (item_is_batch(it))
+		return value_unknown();
+	return value_ranked(release.version, CELL_OLD, text);
+}
+
+static bool has_versions(const struct view *view)
+{
+	for (size_t i = 0; i < view->cl->n_brokers; i++)
+		if (broker_release(view->cl, view->cl->brokers[i]).version > 0)
+			return true;
+	return view->cl->is_other_server;
+}
+
 static struct value get_listeners(const struct item *it)
 {
 	json_t *list;
@@ -260,6 +284,8 @@ static const struct field fields[] = {
 		.json = "log_dirs" },
 	{ get_rack, "RACK", "rack", FIELD_NEEDS_DATA | FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY,
 		.min = 4, .fit = 20, .need = 2, .json = "rack" },
+	{ get_version, "VERSION", "version", FIELD_NEEDS_DATA, .min = 7, .fit = 16, .need = 8,
+		.has_data = has_versions, .json = "version" },
 	{ get_listeners, "LISTENERS", "listeners", FIELD_NEEDS_DATA | FIELD_GROWS | FIELD_BY_TEXT,
 		.min = 9, .fit = 40, .max = 240, .need = 9, .has_data = has_listeners,
 		.json = "endpoints" },
@@ -411,6 +437,7 @@ static void describe(struct view *view)
 		view_title(view, "; controller unreadable: %s", why_text(cl->controller_why));
 	}
 	describe_cluster(view);
+	versions_describe(view);
 	quorum_describe(view);
 	describe_hot(view);
 	describe_without_leaders(view);

@@ -36,6 +36,8 @@ static const char *const openings[TIMELINE_KINDS] = {
 	[TIMELINE_BROKER_SILENT] = "Unreachable: broker",
 	[TIMELINE_DIR_FULL] = "Disk space on",
 	[TIMELINE_RUN_ATTENTION] = "Attention:",
+	[TIMELINE_VERSION_CHANGED] = "Version changed on",
+	[TIMELINE_FEATURE_CHANGED] = "Feature level changed:",
 };
 
 static enum event_rank rank_of(const struct incident_draft *dr, const struct timeline_event *ev)
@@ -58,6 +60,8 @@ static enum event_rank rank_of(const struct incident_draft *dr, const struct tim
 	case TIMELINE_CONFIG_CHANGED:
 	case TIMELINE_TOPIC_DELETED:
 	case TIMELINE_TOPIC_RECREATED:
+	case TIMELINE_VERSION_CHANGED:
+	case TIMELINE_FEATURE_CHANGED:
 		return RANK_MAJOR;
 	default:
 		return timeline_severity(ev) == SEVERITY_WARNING ? RANK_WARNING : RANK_MINOR;

@@ -284,6 +284,17 @@ static const char *gap_text(const struct timeline_event *ev, struct arena *ar)
 		ev->name ? ev->name : "");
 }
 
+static const char *upgrade_text(const struct timeline_event *ev, struct arena *ar)
+{
+	SCOPED_STRBUF(text);
+
+	if (ev->broker != BROKER_NONE)
+		strbuf_printf(&text, "broker %d: ", ev->broker);
+	strbuf_printf(&text, "%s %s", ev->name ? ev->name : "Kafka",
+		event_values_text(ev->before, ev->after, ar));
+	return strbuf_to_arena(&text, ar);
+}
+
 static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 {
 	const char *name = ev->name ? arena_printf(ar, " (%s)", ev->name) : "";
@@ -328,6 +339,9 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 		return loss_text(ev, ar);
 	case TIMELINE_GROUP_STATE:
 		return group_text(ev, ar);
+	case TIMELINE_VERSION_CHANGED:
+	case TIMELINE_FEATURE_CHANGED:
+		return upgrade_text(ev, ar);
 	case TIMELINE_GAP:
 		return gap_text(ev, ar);
 	default:
@@ -393,6 +407,8 @@ static const char *opened_text(const struct timeline_event *ev, struct arena *ar
 		[TIMELINE_KAFOPS_CHANGE] = "kafops: ",
 		[TIMELINE_DATA_LOST] = "Data loss: ",
 		[TIMELINE_GAP] = "Events were ",
+		[TIMELINE_VERSION_CHANGED] = "The version changed on ",
+		[TIMELINE_FEATURE_CHANGED] = "A feature level changed: ",
 	};
 	bool is_state = ev->kind >= TIMELINE_LEADER_CHANGED && ev->kind <= TIMELINE_ISR_EXPANDED;
 	bool is_single = ev->n_rows == 1 && ev->n_partitions == 1;

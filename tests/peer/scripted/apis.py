@@ -2,7 +2,7 @@
 """The table of the APIs that the scripted brokers answer, and the answer to ApiVersions."""
 from typing import Callable, NamedTuple
 
-from kafka_wire import compact_array, pack, take, take_compact_text
+from kafka_wire import compact_array, compact_text, pack, take, take_compact_text, varint
 
 from . import (answer_changes, answer_cluster, answer_configs, answer_groups, answer_login, answer_logs,
                answer_newer_groups)
@@ -32,8 +32,25 @@ def versions(request):
     entries = [pack("hhhb", BY_NAME[name].key, *span, 0) for name, span in offered.items()]
     tags = b"\0"
     if cluster.kraft:
-        tags = pack("bbbq", 1, 1, 8, cluster.quorum.applied or request.applied)
+        tags = feature_tags(request)
     return pack("h", 0) + compact_array(entries) + pack("i", 0) + tags
+
+
+def feature_tags(request):
+    """Before version 4, Kafka omits each supported feature whose lowest level is 0."""
+    cluster = request.cluster
+    supported = [compact_text(name) + pack("hhb", least, most, 0)
+                 for name, (least, most) in cluster.supported.items() if least > 0 or request.version >= 4]
+    finalized = [compact_text(name) + pack("hhb", level, level, 0)
+                 for name, level in cluster.finalized.items()]
+    fields = {}
+    if supported:
+        fields[0] = compact_array(supported)
+    fields[1] = pack("q", cluster.quorum.applied or request.applied)
+    if finalized:
+        fields[2] = compact_array(finalized)
+    tagged = [varint(tag) + varint(len(data)) + data for tag, data in fields.items()]
+    return varint(len(tagged)) + b"".join(tagged)
 
 
 def is_intended_broker(request):
@@ -52,6 +69,7 @@ BY_NAME = {
     "fetch": Api(1, answer_logs.fetch),
     "offsets": Api(2, answer_logs.offsets),
     "metadata": Api(3, answer_cluster.metadata, 9),
+    "leader-and-isr": Api(4, None),  # the same; only Apache Kafka in ZooKeeper mode offers it
     "commit": Api(8, answer_groups.commit),
     "commits": Api(9, answer_groups.commits),
     "members": Api(15, answer_groups.members),

@@ -108,6 +108,7 @@ class Request:
             old = image.cluster
             self.applied = image.applied
             self.cluster = replace(self.cluster, brokers=old.brokers, topics=old.topics,
+                                   finalized=old.finalized,
                                    controller=old.controller, names_controller=old.names_controller)
 
     def _wait_for_others(self, name):

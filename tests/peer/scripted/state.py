@@ -224,6 +224,9 @@ class Cluster:
     faults: dict[str, Fault] = default({})
 
     apis: dict[str, list] = default(APIS)  # those of KRAFT_APIS are offered only with `kraft`
+    # With `kraft`: the lowest and the highest level of each feature, and the finalized levels.
+    supported: dict[str, list] = default({})
+    finalized: dict[str, int] = default({})
     groups_as_in: str = None  # a Kafka version of GROUP_APIS (default: only classic groups)
     # While a share group's state is offline, its coordinator retries. With this, it gives up after so many
     # seconds, and reports the offset -1 without an error.

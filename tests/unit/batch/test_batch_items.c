@@ -462,11 +462,11 @@ static void a_broker_item_has_the_fields_of_design_in_their_order(void **state)
 	assert_answer(fx, &cmd_brokers, &opt, true,
 		"{\"broker\":1,\"state\":\"up\",\"host\":\"2001:db8::1\",\"port\":9093,\"endpoints\":[{\"listener\":\"IN\",\"protocol\":\"SASL_SSL\","
 		"\"host\":\"2001:db8::1\",\"port\":9093}],\"rack\":\"r1\",\"since\":\"2023-11-14T22:13:28.000Z\",\"controller\":true,\"leaders\":1,\"replicas\":1,"
-		"\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null}\n"
+		"\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null,\"version\":null}\n"
 		"{\"broker\":4,\"state\":\"up\",\"host\":null,\"port\":null,\"endpoints\":null,\"rack\":null,\"since\":\"2023-11-14T22:13:29.000Z\","
-		"\"controller\":false,\"leaders\":0,\"replicas\":0,\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null}\n"
+		"\"controller\":false,\"leaders\":0,\"replicas\":0,\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null,\"version\":null}\n"
 		"{\"broker\":7,\"state\":\"down\",\"host\":null,\"port\":null,\"endpoints\":null,\"rack\":null,\"since\":null,\"controller\":false,\"leaders\":0,"
-		"\"replicas\":1,\"under_replicated_followers\":1,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null}\n"
+		"\"replicas\":1,\"under_replicated_followers\":1,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null,\"version\":null}\n"
 		"! can't read the registration of broker 4: bad JSON at line 1 column 2: invalid token near 'no'\n");
 	fixture_free(&fx);
 }

@@ -144,7 +144,7 @@ static void a_damaged_line_costs_only_its_event(void **unused)
 		ERR_NONE);
 	assert_int_equal(rd.n_damaged, 2);
 	assert_string_equal(lines_of(&tl, 0), "broker-up 2\n");
-	assert_int_equal(read_text(&tl, &other, "kafops-events\t5\n"), ERR_UNSUPPORTED);
+	assert_int_equal(read_text(&tl, &other, "kafops-events\t6\n"), ERR_UNSUPPORTED);
 	assert_int_equal(read_text(&tl, &other, "{}\n"), ERR_FORMAT);
 }
 
@@ -186,17 +186,27 @@ static void files_of_format_3_open_whole(void **unused)
 	saved_state_fini(&saved);
 }
 
-static void a_file_of_format_2_opens_whole(void **unused)
+static void assert_shrink_and_expansion(const char *sample)
 {
 	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
 	struct strbuf text;
 
-	read_sample("4022dae1/shrunk.events", &text);
+	read_sample(sample, &text);
 	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
 	strbuf_fini(&text);
 	assert_int_equal(rd.n_damaged, 0);
 	assert_string_equal(lines_of(&tl, 1),
 		"isr-shrunk t1 0: ISR 1,2 to 1\nisr-expanded t1 0: ISR 1 to 1,2\n");
+}
+
+static void a_file_of_format_2_opens_whole(void **unused)
+{
+	assert_shrink_and_expansion("4022dae1/shrunk.events");
+}
+
+static void a_file_of_format_4_opens_whole(void **unused)
+{
+	assert_shrink_and_expansion("format-4.events");
 }
 
 static void files_of_format_1_open_whole(void **unused)
@@ -244,6 +254,7 @@ UNIT_MAIN()
 		TEST(files_of_format_1_open_whole),
 		TEST(a_file_of_format_2_opens_whole),
 		TEST(files_of_format_3_open_whole),
+		TEST(a_file_of_format_4_opens_whole),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -532,7 +532,7 @@ static void what_is_no_trace_is_refused(void **state)
 		{ "root:x:0:0\n", "this is not a kafops trace" },
 		{ "{\"a\":1}\n", "not a kafops trace" },
 		{ "hello\n", "line 1" },
-		{ "{\"kafops_trace\":3,\"started_at\":\"2026-01-02T03:04:05Z\"}\n", "version 3" },
+		{ "{\"kafops_trace\":4,\"started_at\":\"2026-01-02T03:04:05Z\"}\n", "version 4" },
 		{ "{\"kafops_trace\":1,\"started_at\":\"yesterday\"}\n", "started_at" },
 		{ "{\"kafops_trace\":1}\n", "started_at" },
 	};

@@ -212,7 +212,7 @@ static void the_end_of_the_first_round_comes_back(void **state)
 static void a_connection_comes_back_with_every_field(void **state)
 {
 	struct link_info li = { .state = LINK_FAILED, .tries = 3, .last_answer = mono_at(90), .latency = 12, .address = "kafka3.example:9093",
-		.least_version = 207,
+		.least_version = 207, .release_match = RELEASE_EXACT, .metadata_level = 21, .is_other_server = true,
 				.error = "refused" };
 	struct event *ev = and_back(event_link(3, &li, mono_at(100), wall_at(100)));
 
@@ -222,6 +222,9 @@ static void a_connection_comes_back_with_every_field(void **state)
 	assert_int_equal(ev->u.link->tries, 3);
 	assert_int_equal(ev->u.link->latency, 12);
 	assert_int_equal(ev->u.link->least_version, 207);
+	assert_int_equal(ev->u.link->release_match, RELEASE_EXACT);
+	assert_int_equal(ev->u.link->metadata_level, 21);
+	assert_true(ev->u.link->is_other_server);
 	assert_int_equal(ev->u.link->last_answer.ms, ev->seen.ms - 10);
 	assert_string_equal(ev->u.link->address, "kafka3.example:9093");
 	assert_string_equal(ev->u.link->error, "refused");

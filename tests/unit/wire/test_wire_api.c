@@ -53,7 +53,7 @@ static const struct chosen {
 	{ WIRE_SHARE_OFFSETS, -1, -1, -1, -1 },
 	{ WIRE_METADATA, 5, 9, 11, 12 },
 	{ WIRE_SASL_HANDSHAKE, 1, 1, 1, 1 },
-	{ WIRE_API_VERSIONS, 1, 3, 3, 3 },
+	{ WIRE_API_VERSIONS, 1, 3, 3, 4 },
 	{ WIRE_DELETE_TOPICS, 1, 4, 5, 5 },
 	{ WIRE_DESCRIBE_CONFIGS, 1, 2, 4, 4 },
 	{ WIRE_DESCRIBE_LOG_DIRS, 0, 1, 2, 4 },

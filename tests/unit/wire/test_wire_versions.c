@@ -3,9 +3,11 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <string.h>
 
 #include <cmocka.h>
 
+#include "base/str.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/wirecase.h"
 
@@ -71,18 +73,36 @@ static void what_is_not_an_answer_is_refused_with_its_place(void **unused)
 	assert_refused(0, "0000000b 00000001 0000 00000000 00", "ApiVersions v0 answer: the end at byte 10 of 11: 1 bytes are left over");
 }
 
-static void the_apis_show_the_least_kafka_version(void **state)
+/* `tags` are the tagged fields of an answer without requests. `expected` is "NAME FINALIZED/SUPPORTED ...". */
+static void assert_features(const char *tags, const char *expected)
 {
-	struct wire_range apis[] = { { 1, 0, 13 }, { 45, 0, 0 }, { 48, 0, 0 }, { 50, 0, 0 } };
-	static const int least[] = { 0, 0, 204, 206, 207 };
-	struct wire_versions vs = { .v = apis };
+	SCOPED_STRBUF(hex);
+	SCOPED_STRBUF(text);
+	struct wire_versions vs;
+	struct answer an;
 
-	(void)state;
-	for (vs.n = 0; vs.n <= 4; vs.n++)
-		assert_int_equal(wire_versions_least_kafka(&vs), least[vs.n]);
-	apis[0].max = 15;
-	vs.n = 4;
-	assert_int_equal(wire_versions_least_kafka(&vs), 305);
+	strbuf_printf(&hex, "%08zx 00000001 0000 01 00000000 %s", 11 + strlen(tags) / 2, tags);
+	answer_begin(&an, WIRE_API_VERSIONS, 4, hex.s);
+	if (!wire_versions_decode(&an.rd, 4, an.ar, &vs, &an.err))
+		fail_msg("%s", an.err.text);
+	strbuf_put(&text, "");
+	for (size_t i = 0; i < vs.features.n; i++)
+		strbuf_printf(&text, "%s %d/%d ", vs.features.v[i].name, vs.features.v[i].finalized, vs.features.v[i].supported);
+	assert_string_equal(text.s, expected);
+	answer_end(&an);
+}
+
+static void features_have_their_finalized_and_their_supported_level(void **state)
+{
+	assert_features("02" "000f03" "02620000000100" "02610007001b00" "020f03" "02610019001900" "02630002000200",
+			"a 25/27 b 0/1 c 2/-1 ");
+}
+
+static void a_broken_list_of_features_spoils_no_answer(void **state)
+{
+	assert_features("01" "00027f00", "");
+	assert_features("01" "000f03" "02620000000100" "7f610007001b00", "b 0/1 ");
+	assert_features("01" "020802" "0261ffffffff00", "");
 }
 
 static void a_kraft_broker_offers_the_quorum_and_no_leader_and_isr(void **state)
@@ -98,7 +118,8 @@ static void a_kraft_broker_offers_the_quorum_and_no_leader_and_isr(void **state)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_apis_show_the_least_kafka_version),
+		cmocka_unit_test(features_have_their_finalized_and_their_supported_level),
+		cmocka_unit_test(a_broken_list_of_features_spoils_no_answer),
 		cmocka_unit_test(a_kraft_broker_offers_the_quorum_and_no_leader_and_isr),
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),
 		cmocka_unit_test(a_broker_that_lacks_the_version_answers_in_the_oldest_form),

@@ -6,6 +6,8 @@
 #include "core/settings/client_config.h"
 
 #define KAFKA_VERSION(major, minor) (100 * (major) + (minor))
+/* For a new release, also extend the tables in wire/release.c and core/cluster/releases.c. */
+#define KAFKA_NEWEST KAFKA_VERSION(4, 4)
 
 struct endpoint {
 	char *listener; /* "INTERNAL"; "" in Metadata */
