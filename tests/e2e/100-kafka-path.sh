@@ -87,6 +87,7 @@ fresh()
 
 # ---- the brokers' word ----
 
+answer_in_zookeeper() { "$KAFOPS" "${@:2}" --zookeeper "$KAFOPS_ZK" --json --log-file "$scratch/batch.log" | jq -r "$1"; }
 describe_by() { "$KAFOPS" describe --json --log-file "$scratch/batch.log" "$@" | jq -r "$partition_line" | LC_ALL=C sort; }
 
 # Each broker learns from the controller when it does. Of a partition without a leader brokers of 1.1 say no ISR, and the
@@ -253,6 +254,9 @@ sandbox make e2e.bulk 1 1
 sandbox fill e2e.bulk 20000000 >/dev/null 2>&1
 ok 'topics made: the same as the tool says, and as brokers say in each way' same_by_brokers 9
 ok 'topics of brokers are those of ZooKeeper' same_topics
+is 'each broker has its version' "$(answer_in_zookeeper '[.items[].version] | unique[]' brokers)" "${version%.*}"
+is '... and a new cluster has no finding about an upgrade' \
+    "$(answer_in_zookeeper '[.items[].findings[].kind | select(test("version|upgrade"))] | length' status)" 0
 ok 'log dirs are what the tool says, replica by replica' disks_agree
 ok 'a broker'\''s size is the sum of what lies there' sums_are brokers broker
 ok 'a topic'\''s is the sum of its replicas' sums_are topics topic

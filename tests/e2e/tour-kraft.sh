@@ -36,6 +36,8 @@ info_names_leader() { local id; id=$(sandbox controller) && prints "$id" items '
 
 roles() { batch brokers --json | jq -r '[.controllers[].role] | sort | join(" ")'; }
 
+upgrade_findings() { items '.findings[].kind | select(test("version|upgrade"))' status; }
+
 follow_changes_by_others()
 {
     console_start --bootstrap-server "$KAFOPS_BOOTSTRAP" --operate
@@ -44,6 +46,8 @@ follow_changes_by_others()
     ok 'kafops info names the same controller' poll info_names_leader
     is '... and the mode' "$(items 'select(.name == "mode").value' info)" kraft
     ok 'kafops brokers lists all controllers' poll prints 'follower follower leader' roles
+    is '... and the version of each broker' "$(items .version brokers | xargs)" "$release $release $release"
+    is 'a new cluster has no finding about an upgrade' "$(upgrade_findings)" ''
 
     must sandbox make tmp.b 1 "@$kept,$drained"
     ok 'the console shows a new topic' wait_text -E '^. tmp\.b +1 +2 +ok '
@@ -131,7 +135,9 @@ check_the_records()
         'delete-topics elect-leaders move-log-dirs reassign-partitions set-throttles'
 }
 
-start_cluster "${1:-4.4.0}"
+version=${1:-4.4.0}
+release=${version%.*}
+start_cluster "$version"
 run_chapters follow_changes_by_others delete_by_keys lose_broker_and_controller drain_broker elect_leaders \
     check_the_records
 done_testing
