@@ -9,6 +9,7 @@
 #include "overview_survey.h"
 #include "view/overview/overview_views.h"
 #include "view/text/broker_facts.h"
+#include "view/text/version_text.h"
 #include "view/work/work.h"
 
 /* The list wraps the lines. The causes leave room for the lines that follow them. */
@@ -230,6 +231,8 @@ static void describe(struct view *view)
 
 	arena_clear(view->kept);
 	survey_all(view, counters);
+	const char *version = cluster_version_text(view->cl, view->kept);
+
 	*summary = SUMMARY_UNKNOWN;
 	state->n_lines = state->n_bytes = 0;
 	summary->headline = report->headline;
@@ -237,6 +240,7 @@ static void describe(struct view *view)
 	summary->is_connected = view->cl->n_links_up > 0;
 	summary->has_full_disk = report->of[HEALTH_DIR_FULL].count > 0;
 	summary->age = age_of(view->cl);
+	str_printf(summary->version, sizeof(summary->version), "%s", version ? version : "");
 	put_counts(summary, &state->overview.look);
 	put_doubt(view);
 	put_causes(view);
