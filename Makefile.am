@@ -44,7 +44,7 @@ CLEANFILES = commit.h $(EXTRA_PROGRAMS) $(EXTRA_LIBRARIES)
 # ---- the recording of `kafops demo`, and the pictures -----------------------
 nodist_libapp_a_SOURCES = demo_trace.c
 CLEANFILES += demo_trace.c
-demo_traces = src/app/demo/shop.trace
+demo_traces = src/app/demo/shop.trace src/app/demo/billing.trace src/app/demo/logs.trace src/app/demo/lab.trace
 demo_trace.c: $(demo_traces)
 	@for trace in $(demo_traces); do \
 		echo "const char demo_trace_$$(basename $$trace .trace)[] =" && \

@@ -11,7 +11,7 @@ struct demo_cluster {
 	dur_ms start; /* where the list shows it, and where its console begins */
 };
 
-enum { DEMO_CLUSTERS = 1 };
+enum { DEMO_CLUSTERS = 4 };
 
 /* The demo opens on the first one. */
 extern const struct demo_cluster demo_clusters[DEMO_CLUSTERS];
