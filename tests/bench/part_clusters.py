@@ -56,7 +56,8 @@ def start_figures(program):
     samples = take_turns(9, open_list, ONLY_OURS, {one.name: open_one})
     yield figure("First screen of the list", TIME, pick(samples, "first"), one)
     verdicts = pick(samples, "verdicts")
-    yield at_most(figure(f"The verdicts of {N_GOOD} clusters", TIME, verdicts), max(verdicts[OURS]), VERDICTS_MS)
+    row = figure(f"The verdicts of {N_GOOD} clusters", TIME, verdicts)
+    yield at_most(row, max(verdicts[OURS]), VERDICTS_MS)
     yield figure("Enter, until the cluster's overview", TIME, pick(samples, "enter"), one)
 
 
@@ -98,7 +99,8 @@ def idle_figures(program, clusters):
         before, own_before = processor_ms(pids), processor_ms([one.pid])
         rest([one, console], IDLE_SECONDS)
         spent, own_spent = (processor_ms(pids) - before) / N_GOOD, processor_ms([one.pid]) - own_before
-        read, own_read = sum(take_load(brokers).total() for brokers in clusters) / N_GOOD, take_load(own).total()
+        read = sum(take_load(brokers).total() for brokers in clusters) / N_GOOD
+        own_read = take_load(own).total()
         memory = proportional_mb(pids) / N_GOOD
     for name, unit, value, limit in [("processor time in a minute", "ms", spent, own_spent),
                                      ("bytes read in a minute", "MB", read, own_read)]:

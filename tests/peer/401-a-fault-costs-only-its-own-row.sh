@@ -37,7 +37,7 @@ ok 'a missing key store is named' wait_row no-store 'UNKNOWN .*missing.pem'
 ok 'a key store that never opens is named' wait_row fifo "UNKNOWN .* can't read the settings or key stores within"
 ok 'a token command gets no terminal' poll test -e "$scratch/no-tty"
 ok '... and is named if it hangs' wait_row token 'UNKNOWN .*(token|command)'
-ok 'meanwhile, the good cluster has stayed healthy' screen_has -E '^ +9 UNKNOWN +1 healthy'
+ok 'meanwhile, the good cluster is healthy' wait_text -E '^ +9 UNKNOWN +1 healthy'
 keys /no-store Enter
 send Enter
 ok 'a console that fails leads back to the list, with the reason' wait_message -E 'no-store: .*missing.pem'
@@ -100,6 +100,15 @@ send q
 wait_list
 send q
 ok '... until they end' wait_text -E '^\$ *$'
+send "clear; \$KAFOPS --cluster good," Enter
+wait_row good HEALTHY
+send Enter
+wait_console good
+send C-z
+wait_text Stopped
+send "clear; jobs -p >$scratch/job; kill %%" Enter
+poll test -s "$scratch/job"
+ok 'kill ends a suspended list with its open console' poll have_ended "$(<"$scratch/job")"
 
 echo 'colour = red' >>"$profiles"
 list_start

@@ -48,6 +48,17 @@ given_in lagging '{faults: {all: {hold: true}}}'
 is 'a cluster that never answers is unknown' "$(exit_of --cluster lagging,fine --timeout 3s)" 3
 ok '... and the others have their answer' warns '^fine +ok'
 
+# The child for the silent cluster runs until its timeout.
+suspend_child()
+{
+    local parent
+    parent=$(pgrep -o -f -- "^$KAFOPS status --config $profiles") && pkill -STOP -P "$parent" -x kafops-status
+}
+several --config "$profiles" --cluster lagging, --timeout 4s >"$scratch/answer.log" 2>&1 &
+poll suspend_child
+wait $!
+ok 'a suspended child withholds no answer' warns "^lagging +unknown .*doesn't respond"
+
 is 'an unknown name is wrong usage' "$(exit_of --cluster fine,brokn)" 3
 ok '... and gets a suggestion' warns 'Did you mean broken\?'
 is 'an address is for one cluster' "$(exit_of --all-clusters --bootstrap-server "$(address_of fine)")" 3

@@ -9,8 +9,10 @@ for name in "${names[@]}"; do
 done
 cluster_with own '{login: {password: "right"}}' "$(password_file own.properties ops right)"
 refusals() { cat "$scratch"/*/requests | grep -c ' refused-password'; }
+has_refusals() { [ "$(refusals)" = "$1" ]; }
 forget_refusals() { truncate -s 0 "$scratch"/*/requests; }
 count_rows() { screen | grep -cE "^. [a-z]+ +$1"; }
+has_healthy() { [ "$(count_rows HEALTHY)" -ge "$1" ]; }
 has_rows() { [ "$(count_rows "$2")" = "$1" ]; }
 
 several --all-clusters >"$scratch/answer.log" 2>&1
@@ -31,11 +33,11 @@ wait_row own HEALTHY
 poll has_rows 4 'UNKNOWN .*(refused the login|not tried)'
 is 'new watchers make no new attempt' "$(refusals)" 1
 keys r
-ok 'a key makes one' poll eval '[ "$(refusals)" = 2 ]'
+ok 'a key makes one' poll has_refusals 2
 poll has_rows 4 'UNKNOWN .*(refused the login|not tried)'
 password_file shared.properties ops right >/dev/null
 keys /not Enter r Escape
-ok 'with the right password, the clusters that were held back follow' poll eval '[ "$(count_rows HEALTHY)" -ge 3 ]'
+ok 'with the right password, the clusters that were held back follow' poll has_healthy 3
 is '... without another refusal' "$(refusals)" 2
 
 given_in four '{login: {password: "other"}, brokers: {"*": {up: false}}}'
