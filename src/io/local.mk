@@ -23,7 +23,6 @@ libio_a_SOURCES = \
 	include/io/net/sasl.h \
 	include/io/net/sasl_first.h \
 	include/io/net/sasl_kerberos.h \
-	include/io/shared_logins.h \
 	include/io/net/stores.h \
 	include/io/polls/hint.h \
 	include/io/polls/needs.h \
@@ -33,6 +32,7 @@ libio_a_SOURCES = \
 	include/io/polls/schedule.h \
 	include/io/process.h \
 	include/io/rdk/rdk.h \
+	include/io/shared_logins.h \
 	include/io/slurp.h \
 	include/io/token/child.h \
 	include/io/token/http.h \
@@ -105,7 +105,6 @@ libio_a_SOURCES = \
 	src/io/net/sasl.c \
 	src/io/net/sasl_first.c \
 	src/io/net/sasl_kerberos.c \
-	src/io/shared_logins.c \
 	src/io/net/socks.c \
 	src/io/net/socks.h \
 	src/io/net/stores.c \
@@ -146,6 +145,7 @@ libio_a_SOURCES = \
 	src/io/rdk/rdk_route.c \
 	src/io/rdk/rdk_search.c \
 	src/io/rdk/rdk_tails.c \
+	src/io/shared_logins.c \
 	src/io/slurp.c \
 	src/io/token/child.c \
 	src/io/token/decode.c \

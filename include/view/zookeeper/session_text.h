@@ -14,6 +14,8 @@ enum { SESSION_WORD_MAX = 64, SESSION_TEXT_MAX = 256 };
 enum cell_style zktext_state(const struct cluster *cl, mono_ms now, char out[SESSION_WORD_MAX]);
 /* The worst problem for line 3. False: there is none. */
 bool zktext_banner(const struct cluster *cl, mono_ms now, wall_ms wall, char out[SESSION_TEXT_MAX]);
+/* With the server. NULL: there is a session, or no attempt has failed. */
+const char *zktext_last_error(const struct cluster *cl, struct arena *ar);
 /* The lines of the screen before the first answer; nothing after it. */
 void zktext_put_connecting(struct strbuf *sb, const struct cluster *cl, const char *servers);
 /* The overview's line. Its first words take `columns`. */

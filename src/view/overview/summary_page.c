@@ -11,6 +11,7 @@
 #include "view/text/broker_facts.h"
 #include "view/text/version_text.h"
 #include "view/work/work.h"
+#include "view/zookeeper/session_text.h"
 
 /* The list wraps the lines. The causes leave room for the lines that follow them. */
 enum { COLUMNS = 300, CAUSE_LINES = 14, CAUSE_BYTES = 2000, WORK_LINES = 4 };
@@ -89,10 +90,10 @@ static void offer_connecting(struct view *view)
 /* NULL: no connection has failed. */
 static const char *first_error(const struct cluster *cl, struct arena *ar)
 {
-	const struct conn_info *session = &cl->zk.conn;
+	const char *of_session = zktext_last_error(cl, ar);
 
-	if (session->state != CONN_UP && session->error[0])
-		return arena_printf(ar, "ZooKeeper %s: %s", session->server, session->error);
+	if (of_session)
+		return of_session;
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->link.error[0])
 			return cl->brokers[i]->link.error;

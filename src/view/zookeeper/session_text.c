@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/err.h"
+#include "base/mem.h"
 #include "view/polled/polled_text.h"
 
 /* A probe goes out every 2 s, so silence means that two have had no answer. */
@@ -138,6 +139,15 @@ bool zktext_banner(const struct cluster *cl, mono_ms now, wall_ms wall, char out
 		put_warning(&sb, cl, wall);
 	str_printf(out, SESSION_TEXT_MAX, "%s", sb.s);
 	return out[0] != '\0';
+}
+
+const char *zktext_last_error(const struct cluster *cl, struct arena *ar)
+{
+	const struct conn_info *co = &cl->zk.conn;
+
+	if (co->state == CONN_UP || !co->error[0])
+		return NULL;
+	return arena_printf(ar, "ZooKeeper %s: %s", co->server, co->error);
 }
 
 void zktext_put_connecting(struct strbuf *sb, const struct cluster *cl, const char *servers)

@@ -408,6 +408,7 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"reuse-old-copies=no (default)\n"
 		"log-dir-size= (default)\nmax-fill=85 (default)\n"
 		"runs-dir= (default)\n"
+		"all-clusters=no (default)\n"
 		"output=table (default)\n"
 		"read-only=yes (default)\n"
 		"log-file= (default)\n"
