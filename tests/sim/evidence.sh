@@ -41,5 +41,8 @@ ok 'history 10037390 still blames the controllers' grep -q "controllers don't an
 for seed in 10051159 10052603; do
     ok "history $seed still withdraws SAFE" grep -q 'no answer when healthy' <(failures 1 "$seed")
 done
+# On a narrow link, an answer waits behind those of other brokers, and its broker counts as silent for a moment.
+ok 'history 11001418 still blames a broker' grep -q "broker 1004 doesn't answer" <(failures 1 11001418)
+ok 'history 11002494 still gets its answer late' grep -q 'no answer when healthy' <(failures 1 11002494)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing
