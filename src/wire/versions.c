@@ -29,7 +29,8 @@ void wire_versions_encode_check(struct wire_writer *wr, const char *software, co
 	wire_put_tags(wr);
 }
 
-/* A reader of the field with this tag. `tags` stands before the tagged fields. False: there is none. */
+/* Opens a reader for the field with this tag. `tags` must be at the start of the tagged fields.
+ * False: the tag is missing. */
 static bool find_tagged(struct wire_reader tags, uint32_t tag, struct wire_reader *field)
 {
 	uint32_t n = tags.is_flexible ? wire_get_uvarint(&tags, "tagged fields") : 0;

@@ -47,6 +47,7 @@ is '... and so does status' "$(findings)" '0 ["upgrade to 4.1-IV1 not finalized:
 given '{brokers: {"2": {up: false}}}'
 is '... but not while a broker is down' "$(findings)" '2 []'
 is 'that broker has no version' "$(versions | cut -c 3-)" '["4.1",null]'
+wait_text '1 up, 1 down'
 given '{brokers: {"2": {up: true}}}'
 wait_text "isn't finalized"
 

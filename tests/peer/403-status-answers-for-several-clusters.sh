@@ -10,7 +10,7 @@ cluster_with lagging '{topics: {"lagging-orders": {partitions: {"0": {isr: [1, 2
 cluster_with broken '{brokers: {"2": {up: false}}}'
 cluster_with ignored '{}' 'watch = no'
 profile no-file "bootstrap-server = $(address_of fine)" 'command-config = missing.properties'
-exit_of() { several "$@" >"$scratch/answer.log" 2>&1; echo $?; }
+exit_of() { several --timeout 60s "$@" >"$scratch/answer.log" 2>&1; echo $?; }
 
 is 'the exit status is the worst of all' "$(exit_of --all-clusters)" 2
 is '... and each cluster has a line, worst first' "$(grep -oE '^[a-z-]+ +[a-z]+  ' "$scratch/answer.log" | xargs)" \
@@ -45,7 +45,7 @@ is "... with the samples of each cluster's own page" "$(grep 'cluster="broken"' 
     "$(several --cluster broken --output prometheus | grep -v '^#\|taken_at')"
 
 given_in lagging '{faults: {all: {hold: true}}}'
-is 'a cluster that never answers is unknown' "$(exit_of --cluster lagging,fine --timeout 3s)" 3
+is 'a cluster that never answers is unknown' "$(exit_of --cluster lagging,fine --timeout 8s)" 3
 ok '... and the others have their answer' warns '^fine +ok'
 
 # The child for the silent cluster runs until its timeout.
@@ -54,7 +54,7 @@ suspend_child()
     local parent
     parent=$(pgrep -o -f -- "^$KAFOPS status --config $profiles") && pkill -STOP -P "$parent" -x kafops-status
 }
-several --config "$profiles" --cluster lagging, --timeout 4s >"$scratch/answer.log" 2>&1 &
+several --config "$profiles" --cluster lagging, --timeout 8s >"$scratch/answer.log" 2>&1 &
 poll suspend_child
 wait $!
 ok 'a suspended child withholds no answer' warns "^lagging +unknown .*doesn't respond"

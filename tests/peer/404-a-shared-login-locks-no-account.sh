@@ -15,7 +15,7 @@ count_rows() { screen | grep -cE "^. [a-z]+ +$1"; }
 has_healthy() { [ "$(count_rows HEALTHY)" -ge "$1" ]; }
 has_rows() { [ "$(count_rows "$2")" = "$1" ]; }
 
-several --all-clusters >"$scratch/answer.log" 2>&1
+several --all-clusters --timeout 60s >"$scratch/answer.log" 2>&1
 is 'status tries a wrong password on one cluster' "$(refusals)" 1
 is '... and says so for the others' "$(grep -cE '^[a-z]+ +unknown .*not tried, because [a-z]+ refused the same login' "$scratch/answer.log")" 3
 ok '... and another password of that user is tried' warns '^own +ok'
@@ -48,8 +48,10 @@ ok 'one cluster refuses a login that the others accept' wait_row four 'UNKNOWN .
 keys /one Enter r Escape
 ok '... which costs only its own row' poll has_rows 4 HEALTHY
 
-for name in "${names[@]}"; do given_in "$name" '{login: {password: "other"}, link: {delay: 1.6}}'; done
+mapfile -t pids < <(watchers)
 terminals_stop
+poll have_ended "${pids[@]}"
+for name in "${names[@]}"; do given_in "$name" '{login: {password: "other"}, link: {delay: 1.6}}'; done
 forget_refusals
 several --cluster one,two --timeout 50s >"$scratch/answer.log" 2>&1
 is 'on a slow link, the others wait longer for the first attempt' "$(refusals)" 1
@@ -64,7 +66,7 @@ for name in "${names[@]}"; do profile "$name" "bootstrap-server = $(address_of "
 (umask 077 && printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=OAUTHBEARER \
     "sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:$(<"$scratch/oauth/port")/token" \
     'sasl.jaas.config=OAuthBearerLoginModule required clientId=ops clientSecret=wrong;' >"${profiles%/*}/oauth")
-several --all-clusters >"$scratch/answer.log" 2>&1
+several --all-clusters --timeout 60s >"$scratch/answer.log" 2>&1
 is 'a wrong secret of an OAuth client is tried once' "$(wc -l <"$scratch/oauth/requests")" 1
 is '... and the other clusters say so' "$(grep -cE '^[a-z]+ +unknown .*not tried' "$scratch/answer.log")" 3
 done_testing

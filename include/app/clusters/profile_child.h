@@ -20,7 +20,7 @@ typedef int program_fn(const struct options *opt);
 struct profile_child {
 	long pid;        /* 0: there is no process */
 	int errors;      /* its standard error */
-	mono_ms kill_at; /* {0}: it wasn't told to end */
+	mono_ms kill_at; /* when to send SIGKILL; {0}: SIGTERM wasn't sent yet */
 };
 
 struct child_job {
@@ -45,7 +45,7 @@ bool profile_child_start(struct profile_child *child, const struct child_job *jo
 /* Doesn't wait, and reports a suspension once. At the end, `errors` gets all messages; it may be
  * NULL. exit_fd wakes for each news. */
 struct child_news profile_child_check(struct profile_child *child, struct strbuf *errors);
-/* Tells the child to end, also if it is suspended. Called again after a second, it kills it. */
+/* Sends SIGTERM, also to a suspended child. A call at least a second later sends SIGKILL. */
 void profile_child_stop(struct profile_child *child);
 /* Stops it, and waits for its end. To end several at the same time, stop them all first. */
 void profile_child_reap(struct profile_child *child);

@@ -16,7 +16,7 @@ struct release {
 	enum release_match match;
 };
 
-/* Of the running brokers. */
+/* The oldest and the newest release of the running brokers. */
 struct release_range {
 	struct release oldest, newest; /* unknown if no broker's release is known */
 	bool is_mixed;
@@ -45,10 +45,13 @@ struct release_range cluster_releases(const struct cluster *cl);
 /* Adds the running brokers whose release is older than `than`. */
 void cluster_older_brokers(const struct cluster *cl, struct release than, struct ids *brokers);
 struct upgrade cluster_upgrade(const struct cluster *cl, struct arena *ar);
+/* Of two values of inter.broker.protocol.version. "2.8" and "2.8-IV1" are the same. */
+bool protocol_versions_differ(const char *a, const char *b);
+
 /* The highest level of the feature that all brokers support. -1: unknown. */
 int cluster_supported_level(const struct cluster *cl, const struct feature *feature);
 
-/* "4.0-IV3" for a known level of metadata.version, and else the number. */
+/* For metadata.version, "4.0-IV3", or "level 35" if kafops doesn't know it. Else the number. */
 const char *feature_level_name(const char *feature, int level, struct arena *ar);
 /* The release whose highest metadata.version is this level, or the first that supports it. */
 struct release release_of_level(int level);

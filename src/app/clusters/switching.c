@@ -139,7 +139,7 @@ struct variable_name {
 	char s[48];
 };
 
-/* exec keeps the pid. So no other process takes the variable for its own. */
+/* The name has the pid, which exec keeps, so other processes ignore the variable. */
 static struct variable_name variable_name(void)
 {
 	struct variable_name name;

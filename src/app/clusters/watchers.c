@@ -44,6 +44,7 @@ struct watchers {
 	program_fn *program;
 	struct cluster_rows rows;
 	struct watcher *v;
+	size_t next_start;
 	int reports[2];
 	bool has_begun, has_news;
 	mono_ms now;
@@ -165,14 +166,18 @@ static bool is_without_process(const struct watcher *watcher)
 	return watcher->row->is_watched && watcher->child.pid == 0;
 }
 
+/* Goes round, so that watchers that keep failing hold no later row back. */
 static void start_due(struct watchers *ws)
 {
 	int n_started = 0;
 
-	for (size_t i = 0; i < ws->rows.n && n_started < STARTS_PER_UPDATE; i++) {
-		if (!is_without_process(&ws->v[i]) || ws->v[i].start_due.ms > ws->now.ms)
+	for (size_t n = 0; n < ws->rows.n && n_started < STARTS_PER_UPDATE; n++) {
+		struct watcher *watcher = &ws->v[ws->next_start];
+
+		ws->next_start = (ws->next_start + 1) % ws->rows.n;
+		if (!is_without_process(watcher) || watcher->start_due.ms > ws->now.ms)
 			continue;
-		start(ws, &ws->v[i]);
+		start(ws, watcher);
 		n_started++;
 	}
 }

@@ -49,7 +49,7 @@ static json_t *unknown_envelope(const struct options *opt, const char *name, con
 	return envelope;
 }
 
-/* False: it lacks a process or a descriptor, which a running child may free. */
+/* False: kafops has run out of processes or descriptors. Retry after a child has ended. */
 static bool start_next(struct part_queries *all)
 {
 	struct status_part *part = &all->parts->v[all->n_started];
@@ -88,7 +88,7 @@ static json_t *read_envelope(int output)
 	return json_read_object(text.s, text.len, NULL);
 }
 
-/* A child keeps the timeout itself, unless it is suspended or hangs in the kernel. */
+/* A child enforces the timeout itself, unless it is suspended. */
 static bool is_overdue(const struct part_queries *all, const struct part_query *query)
 {
 	dur_ms limit = 2 * (all->opt->timeout + all->opt->sample) + CHILD_READING_S * 1000;

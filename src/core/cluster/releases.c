@@ -69,6 +69,11 @@ static int read_version(const char *text)
 	return KAFKA_VERSION(major, read_part(&text));
 }
 
+bool protocol_versions_differ(const char *a, const char *b)
+{
+	return read_version(a) != read_version(b);
+}
+
 /* ---- levels ---- */
 
 static bool is_known_level(int level)
@@ -78,9 +83,11 @@ static bool is_known_level(int level)
 
 const char *feature_level_name(const char *feature, int level, struct arena *ar)
 {
-	if (str_same(feature, METADATA_FEATURE) && is_known_level(level))
+	if (!str_same(feature, METADATA_FEATURE))
+		return arena_printf(ar, "%d", level);
+	if (is_known_level(level))
 		return metadata_levels[level];
-	return arena_printf(ar, "%d", level);
+	return arena_printf(ar, "level %d", level);
 }
 
 struct release release_of_level(int level)

@@ -64,6 +64,8 @@ void model_take_features(struct model *md, const struct features *fresh)
 {
 	struct features *known = &md->cl.kraft.features;
 
+	if (md->cl.foreign_id)
+		return;
 	/* The broker's cache lags, or the broker hasn't read the metadata log yet. */
 	if (fresh->epoch < known->epoch || features_finalized(fresh, METADATA_FEATURE) <= 0)
 		return;
@@ -92,6 +94,6 @@ void model_note_protocol(
 	tr.after.text = kafka_config_find(fresh, PROTOCOL_SETTING);
 	if (br->link.is_kraft || !tr.before.text || !tr.after.text)
 		return;
-	if (!str_same(tr.before.text, tr.after.text))
+	if (protocol_versions_differ(tr.before.text, tr.after.text))
 		model_note(md, tr);
 }

@@ -47,10 +47,10 @@ static void pause_logins(struct kclient *kc, const struct err *why)
 	set_refused(kc, why);
 }
 
-static bool has_shared_turn(struct kclient *kc)
+static bool has_shared_turn(struct kclient *kc, dur_ms connect_time)
 {
 	struct err why = { 0 };
-	enum login_turn turn = shared_login_take_turn(&kc->opt.config->login, kc->connect_time, &why);
+	enum login_turn turn = shared_login_take_turn(&kc->opt.config->login, connect_time, &why);
 
 	if (turn == LOGIN_MUST_WAIT)
 		kc->login_recheck = (mono_ms){ kc->now.ms + SHARED_LOGIN_RECHECK_MS };
@@ -63,26 +63,32 @@ static bool has_shared_turn(struct kclient *kc)
 	return kc->has_shared_turn;
 }
 
+static void note_connect_time(struct klink *ln)
+{
+	if (!ln->conn || !kconn_awaits_turn(ln->conn))
+		ln->connect_time = -1;
+	else if (ln->connect_time < 0)
+		ln->connect_time = mono_since(ln->kc->now, ln->listened);
+}
+
 void klogin_turn(struct kclient *kc, struct kconn *write)
 {
 	bool is_safe = kc->is_login_proven && is_any_up(kc, NULL), is_taken = write && kconn_has_turn(write);
 
 	for (size_t i = 0; i < kc->n_links; i++)
 		is_taken |= kc->links[i]->conn && kconn_has_turn(kc->links[i]->conn);
+	for (size_t i = 0; i < kc->n_links; i++)
+		note_connect_time(kc->links[i]);
 	if (kc->has_shared_turn && !is_taken)
 		shared_login_undecided(&kc->opt.config->login);
 	kc->has_shared_turn &= is_taken;
-	bool was_waiting = kc->login_recheck.ms != 0;
-
 	kc->login_recheck = (mono_ms){ 0 };
 	for (size_t i = 0; i <= kc->n_links && (is_safe || !is_taken); i++) {
 		struct kconn *conn = i == 0 ? write : kc->links[i - 1]->conn;
 
 		if (!conn || !kconn_awaits_turn(conn))
 			continue;
-		if (i > 0 && !was_waiting)
-			kc->connect_time = mono_since(kc->now, kc->links[i - 1]->listened);
-		if (!is_safe && !has_shared_turn(kc))
+		if (!is_safe && !has_shared_turn(kc, i == 0 ? 0 : kc->links[i - 1]->connect_time))
 			break;
 		kconn_give_turn(conn, kc->now);
 		is_taken = true;

@@ -71,6 +71,7 @@ struct klink {
 	mono_ms up_at, last_answer, told_at;
 	mono_ms answer_before;    /* the one before the last */
 	dur_ms latency;           /* -1 unknown */
+	dur_ms connect_time;      /* until it was ready to log in; -1 unless it awaits its turn */
 	struct err err;           /* of the last failure */
 	bool is_err_own;          /* a connection to this broker has wrapped `err` with its name and address */
 	dur_ms login_wait;        /* after this broker alone refused the login; 0: it did not */
@@ -137,7 +138,6 @@ struct kclient {
 	bool is_login_proven;     /* a broker has accepted it, and none was alone in refusing it */
 	mono_ms next_login;       /* else none begins before that */
 	mono_ms login_recheck; /* another process has the turn to log in; {0}: no */
-	dur_ms connect_time;   /* of the last link that became ready to log in */
 	bool has_shared_turn;
 	dur_ms login_wait;        /* after the last refusal; 0: there was none */
 	atomic_bool is_login_open; /* a login that no broker has accepted yet awaits its answer */

@@ -132,6 +132,8 @@ static void an_upgrade_is_mixed_and_then_not_finalized(void **unused)
 	assert_string_equal(news(), "1 release 2.8>3.9;2 release 2.8>3.9;");
 	speaks(1, "3.9");
 	assert_string_equal(news(), "1 inter.broker.protocol.version 2.8-IV1>3.9;");
+	speaks(1, "3.9-IV0");
+	assert_string_equal(news(), "");
 	speaks(2, "3.9");
 	assert_string_equal(finding(HEALTH_NOT_FINALIZED), "none");
 }
@@ -186,7 +188,7 @@ static void a_cache_that_lags_changes_no_level(void **unused)
 	reports(111, 0, 0);
 	assert_string_equal(news(), "");
 	reports(112, 40, 0);
-	assert_string_equal(news(), "-1 metadata.version 4.1-IV1>40;-1 share.version 1>0;");
+	assert_string_equal(news(), "-1 metadata.version 4.1-IV1>level 40;-1 share.version 1>0;");
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
