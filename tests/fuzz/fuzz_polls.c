@@ -90,7 +90,7 @@ static void fuzz_answer(const struct read_row *row, int16_t version, const uint8
 	event_free(&ev);
 }
 
-enum { N_WAYS = 96 }; /* at least the versions of all decoders; the spare ways repeat the first ones */
+enum { N_WAYS = 104 }; /* at least the versions of all decoders; the spare ways repeat the first ones */
 
 static bool has_own_decoder(const struct read_row *row)
 {
