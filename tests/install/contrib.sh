@@ -23,8 +23,8 @@ ok "the unit's command works" alone "${arguments[@]}" --for 2s
 
 ok 'Prometheus accepts the rules' promtool check rules "$rules"
 ok 'each alert fires when it should' promtool test rules "$top_srcdir/tests/install/alerts.yml"
-cluster_with second '{}'
-cluster_with third '{}'
+cluster_with second '{kraft: false}'
+cluster_with third '{kraft: false}'
 profile broken 'command-config = /missing.properties' "bootstrap-server = $(address_of third)"
 alone status --output prometheus >"$scratch/metrics"
 several --all-clusters --output prometheus >"$scratch/page" 2>/dev/null
