@@ -28,7 +28,7 @@ for seed in 10698 12489 22211 22798 25293 25855 27649 28516 33458 36074 38401 50
     4183696 4184066 4198931 4203232 4207540 4268731 4510728 4520255 4523295 4532401 4537131 4539833 \
     4543427 4547923 4555183 4562562 4583086 4583809 4591986 4629991 4633488 4682291 5003778 5007519 \
     5504666 5505748 7001280 7004268 7006114 7006304 7009982 7010016 7012348 7017699 7507104 7524423 7531465 \
-    7536845 8105861 8153382 8350508 8351433 8503891 8505538 8555641; do
+    7536845 8105861 8153382 8350508 8351433 8503891 8505538 8555641 11001418 11002494; do
     is "history $seed passes" "$(failures 1 "$seed")" ''
 done
 # Moves onto a dead broker end between Metadata and their list, and have no partition to compare with.
@@ -41,8 +41,5 @@ ok 'history 10037390 still blames the controllers' grep -q "controllers don't an
 for seed in 10051159 10052603; do
     ok "history $seed still withdraws SAFE" grep -q 'no answer when healthy' <(failures 1 "$seed")
 done
-# On a narrow link, an answer waits behind those of other brokers, and its broker counts as silent for a moment.
-ok 'history 11001418 still blames a broker' grep -q "broker 1004 doesn't answer" <(failures 1 11001418)
-ok 'history 11002494 still gets its answer late' grep -q 'no answer when healthy' <(failures 1 11002494)
 is 'a seed always gives the same history' "$(story 7)" "$(story 7)"
 done_testing

@@ -146,7 +146,7 @@ void kclient_watch(struct kclient *kc, const struct kconn *conn, bool *is_ready)
 
 	if (!conn)
 		return;
-	if (kconn_requested_at(conn).ms)
+	if (kconn_is_hearing(conn) && kconn_requested_at(conn).ms)
 		*array_push(kc->arriving, kc->n_arriving, kc->cap_arriving) =
 			(struct arriving){ .requested = kconn_requested_at(conn),
 				.heard = kconn_heard(conn) };

@@ -127,11 +127,9 @@ bool kasks_is_behind_answer(const struct kclient *kc, mono_ms sent, mono_ms sinc
 
 static bool is_behind_answer(const struct klink *ln)
 {
-	if (ln->calls.n == 0)
-		return false;
 	mono_ms since = mono_latest(ln->listened, kconn_heard(ln->conn));
 
-	return kasks_is_behind_answer(ln->kc, ln->calls.v[0].sent, since);
+	return kasks_is_behind_answer(ln->kc, kconn_requested_at(ln->conn), since);
 }
 
 /* Rule L1. */

@@ -332,7 +332,7 @@ bool kconn_is_hearing(const struct kconn *kc)
 
 mono_ms kconn_requested_at(const struct kconn *kc)
 {
-	return kconn_is_hearing(kc) && kc->flying.n > 0 ? kc->flying.v[0]->requested : (mono_ms){ 0 };
+	return kc->flying.n > 0 ? kc->flying.v[0]->requested : (mono_ms){ 0 };
 }
 
 mono_ms kconn_heard(const struct kconn *kc)

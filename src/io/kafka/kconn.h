@@ -112,7 +112,7 @@ void kconn_give_turn(struct kconn *kc, mono_ms now);
 bool kconn_has_turn(const struct kconn *kc); /* false again when the login has ended */
 bool kconn_is_login_refused(const struct kconn *kc); /* by the broker: user or password */
 bool kconn_is_hearing(const struct kconn *kc); /* an answer has come in part */
-mono_ms kconn_requested_at(const struct kconn *kc); /* when that answer was requested; {0}: none is arriving */
+mono_ms kconn_requested_at(const struct kconn *kc); /* of the oldest open request; {0}: none is open */
 mono_ms kconn_heard(const struct kconn *kc); /* when the last bytes came; {0}: none have */
 size_t kconn_waiting(const struct kconn *kc); /* requests without an answer so far */
 

@@ -87,6 +87,7 @@ static struct flight *flight_new(struct kconn *kc, struct err *err)
 	fl->api = kc->wr_api;
 	fl->version = kc->wr_version;
 	fl->id = kc->wr_id;
+	fl->requested = kc->now;
 	fl->n = kc->wr.n;
 	fl->frame = mem_dup(kc->wr.data, kc->wr.n);
 	wire_writer_clear(&kc->wr);
@@ -100,7 +101,6 @@ bool kconn_put(struct kconn *kc, dur_ms timeout_ms, kconn_on_answer *answer, voi
 	if (!fl)
 		return false;
 	fl->limit_ms = timeout_ms;
-	fl->requested = kc->now;
 	fl->until = (mono_ms){ kc->now.ms + timeout_ms };
 	fl->answer = answer;
 	fl->ctx = ctx;

@@ -17,7 +17,7 @@ struct flight {
 	enum wire_api api;
 	int16_t version;
 	int32_t id;            /* correlation id */
-	mono_ms requested;     /* {0}: it is one of ours */
+	mono_ms requested;
 	mono_ms until;
 	dur_ms limit_ms;       /* what of one of ours is told: all of the opening has it together, so it does not depend on the rest */
 	kconn_on_answer *answer; /* NULL: our own, of the opening */
