@@ -103,6 +103,20 @@ static bool ui_is_typing(const struct console *co)
 	return field && field->kind == FORM_TEXT;
 }
 
+static bool ui_has_dialog(const struct console *co)
+{
+	return co->pr.kind != PROMPT_NONE || co->is_sorting || console_is_confirming(co) || planner_is_choosing(co);
+}
+
+/* Ctrl-C cancels a dialog, as in a shell. If an earlier key has closed that dialog, it quits. */
+static bool ui_take_interrupt(const struct console *co, struct term_event *ev)
+{
+	if (keymap_find(IN_ALL, ev->key) != ACTION_QUIT)
+		return false;
+	ev->key = KEYS_ESC;
+	return !ui_has_dialog(co) && raise(SIGINT) == 0;
+}
+
 static bool ui_input(void *ctx)
 {
 	struct ui *ui = ctx;
@@ -110,6 +124,8 @@ static bool ui_input(void *ctx)
 	bool is_behind = false;
 
 	while (ui->painted.ms && !ui->co.quit && term_next(&ev)) { /* keys act on a frame */
+		if (ui_take_interrupt(&ui->co, &ev))
+			break;
 		ev.is_behind = is_behind;
 		is_behind |= ev.key != KEYS_RESIZE;
 		/* Rows borrow from problems and deletions, which a replay step may have replaced. */
@@ -130,6 +146,7 @@ static bool ui_input(void *ctx)
 		ui->co.runs->may_open &= ev.key == KEYS_RESIZE;
 	}
 	term_set_typing(ui->painted.ms && ui_is_typing(&ui->co));
+	term_set_dialog(ui_has_dialog(&ui->co));
 	ui->loop.input_fd = term_fd();
 	return !ui->co.quit && !term_is_lost();
 }
@@ -298,6 +315,7 @@ static void ui_show(void *ctx, const struct changes *ch)
 	ui->co.dirty |= console_peek_has_arrived(&ui->co);
 	ui->co.dirty |= ui_want_wait(&ui->co) == 0;
 	ui->wait = ui_turn(ui, ch);
+	term_set_dialog(ui_has_dialog(&ui->co));
 	ui->co.dirty |= ui_is_seeking(ui);
 	if (!ui->co.dirty)
 		ui->wait = dur_sooner(ui->wait, ui_want_wait(&ui->co));
@@ -403,7 +421,7 @@ int ui_run(struct session *ss, const struct options *opt, struct destination *to
 	if (opt->is_demo && opt->demo == &demo_clusters[0] && !session_replay(ss).paused)
 		console_say(&ui.co, false, "A recording: two brokers have just stopped. Press 4 for the blocked deletion.");
 	sig = ui_serve(&ui, to);
-	runs_leave(&ui.co, sig == SIGINT);
+	runs_leave(&ui.co);
 	term_down();
 	ui_say_unanswered(&ui.co);
 	runs_report_unfinished(&ui.co);

@@ -42,7 +42,11 @@ def key_in_run(program, cluster):
             console.wait(effect)
         done = console.shows(r"([\d,]+) of [\d,]+ done")[1]
         has_advanced = rf" (?!{done} )[\d,]+ of [\d,]+ done"
-        return console.slowest_key(until=has_advanced, then_ms=4000)
+        slowest = console.slowest_key(until=has_advanced, then_ms=4000)
+        console.press(":quit\r")
+        console.wait("leave or interrupt")
+        console.press("interrupt\r")
+        return slowest
 
 
 def figures():

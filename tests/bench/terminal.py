@@ -55,7 +55,7 @@ class Console:
     def __exit__(self, _, error, __):
         if isinstance(error, Exception):
             print(self.screen(), file=sys.stderr)
-        os.kill(self.pid, signal.SIGINT)  # which also interrupts its run
+        os.kill(self.pid, signal.SIGINT)
         with contextlib.suppress(OSError):  # the console has ended
             self.rest(5000)
         os.kill(self.pid, signal.SIGKILL)

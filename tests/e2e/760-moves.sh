@@ -114,10 +114,10 @@ ok 'quitting warns of the pause' wait_text -E "isn't finished. If you leave it, 
 enter no && keys c
 ok 'c continues the run' poll has_rate 102400
 
-send C-c
-ended_with 130
+keys :quit Enter && enter interrupt
+ended_with 0
 console_start KAFOPS_VIEW= --operate --zookeeper "$KAFOPS_ZK"
-ok 'after Ctrl-C, the console offers the run' wait_text -E "Run drain-$target is unfinished"
+ok 'after an interrupt, the console offers the run' wait_text -E "Run drain-$target is unfinished"
 keys 7
 ok '... first in view 7' wait_text -E '> +\[ Resume a run'
 keys Enter c

@@ -244,7 +244,7 @@ kill_console()
         fi
     fi
     # The moment may never come, where the deletion went another way than was thought.
-    holds_within 10 is_reported || { send C-c; poll is_reported; }
+    holds_within 10 is_reported || { send C-c C-c; poll is_reported; }
     judge_terminal
 }
 

@@ -93,16 +93,23 @@ poll has_no_run_process
 
 open_console
 begin third
-send C-c
-ok 'Ctrl-C ends the console' ended_with 130
-ok '... and the process of its run' has_no_run_process
-ok '... and says how to resume' stderr_has '--resume third-'
+keys 2 /thi C-c
+ok 'Ctrl-C cancels a filter, and the console stays' wait_text -E '^. *fourth '
+keys : C-c a C-c
+ok '... and likewise a command and a menu' wait_text 'q back'
+keys /thi && send C-c C-c
+ok 'Ctrl-C outside a prompt ends the console' ended_with 130
+ok '... and leaves its run running' has_state third running
+ok '... and says how to stop it' stderr_has '--stop'
+kill -INT "$(run_processes)"
+poll has_no_run_process
 open_console
 resume third
 poll has_state third running
 keys :quit Enter && answer interrupt
 ended_with 0
-ok 'the answer interrupt does the same' has_state third interrupted
+ok 'the answer interrupt ends the process of the run' has_state third interrupted
+ok '... and says how to resume' stderr_has '--resume third-'
 arrive third
 must alone reassign --resume third --operate --execute
 

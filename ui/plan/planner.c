@@ -239,6 +239,11 @@ static bool answers_headline(const struct console *co, int32_t key)
 	return lacks_number && key >= '0' && key <= '9' && !console_field_takes(co, key);
 }
 
+bool planner_is_choosing(const struct console *co)
+{
+	return co->planner->form.choice.kind != CHOICE_CLOSED;
+}
+
 bool planner_key(struct console *co, const struct term_event *ev)
 {
 	if (!session_replay(co->ss).paused) /* else the pause after the key would never end */
@@ -247,8 +252,7 @@ bool planner_key(struct console *co, const struct term_event *ev)
 		co->planner->planning.is_awaited = false;
 	if (console_where(co) & IN_PLANNED) /* keys may edit and return to Goal within one frame */
 		planner_goal_suspend(co);
-	if (co->planner->form.choice.kind != CHOICE_CLOSED &&
-		keymap_find(IN_ALL, ev->key) != ACTION_REPAINT) {
+	if (planner_is_choosing(co) && keymap_find(IN_ALL, ev->key) != ACTION_REPAINT) {
 		planner_choice_key(co, ev);
 		return true;
 	}

@@ -17,6 +17,7 @@ void planner_note_action(struct console *co, enum action a);
 /* Call it before each key. If the key is typed ahead for a plan, this opens that plan, and
  * returns true. */
 bool planner_catch_up(struct console *co);
+bool planner_is_choosing(const struct console *co); /* a list of choices is open */
 /* Sees every key first. Returns true if it took the key: text, or a pasted plan. */
 bool planner_key(struct console *co, const struct term_event *ev);
 /* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */

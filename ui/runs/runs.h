@@ -87,7 +87,7 @@ const char *runs_lifetime_text(const struct console *co);
 /* Quits, after a question if this console has started the process of a run. */
 void runs_quit(struct console *co);
 /* Before the screen closes, which a frozen terminal delays. */
-void runs_leave(struct console *co, bool is_brake);
+void runs_leave(struct console *co);
 /* After the screen has closed: prints what continues, or how to resume. */
 void runs_report_unfinished(const struct console *co);
 

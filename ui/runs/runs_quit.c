@@ -85,9 +85,9 @@ void runs_quit(struct console *co)
 	console_ask(co, question, "");
 }
 
-void runs_leave(struct console *co, bool is_brake)
+void runs_leave(struct console *co)
 {
-	bool interrupts = is_brake || co->runs->interrupts || launcher_ends_with_us();
+	bool interrupts = co->runs->interrupts || launcher_ends_with_us();
 
 	runner_leave_processes(co->world.runner, interrupts);
 }

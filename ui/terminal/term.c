@@ -61,6 +61,7 @@ static struct {
 	char report[48];     /* the last title that term_report sent */
 	int saved_stderr;    /* -1: not moved */
 	struct termios saved;
+	bool has_dialog;     /* Ctrl-C is a key */
 	char restore[TERM_RESTORE_MAX];
 	size_t restore_len;
 } term = { .saved_stderr = -1 };
@@ -294,6 +295,17 @@ void term_set_typing(bool is_typing)
 	term.keys.escape.delay = (term.esc_ms ? term.esc_ms : usual) - TERM_ESC_MS;
 }
 
+void term_set_dialog(bool is_open)
+{
+	struct termios modes;
+
+	if (is_open == term.has_dialog || !term_is_ours() || tcgetattr(STDIN_FILENO, &modes) < 0)
+		return;
+	modes.c_cc[VINTR] = is_open ? _POSIX_VDISABLE : term.saved.c_cc[VINTR];
+	tcsetattr(STDIN_FILENO, TCSANOW, &modes);
+	term.has_dialog = is_open;
+}
+
 /* Ctrl-S would freeze the screen, and then look like a dead link. */
 static void term_ignore_flow_control(void)
 {
@@ -310,6 +322,7 @@ static void term_ignore_flow_control(void)
 static void term_modes(void)
 {
 	cbreak();
+	term.has_dialog = false;
 	noecho();
 	nonl();
 	keypad(stdscr, TRUE);

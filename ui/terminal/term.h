@@ -4,7 +4,8 @@
  * read from it. Colours or none, UTF-8 or ASCII.
  *
  * Text that is pasted is told from what is typed where the terminal can (bracketed paste, asked for while it is ours).
- * Keys: cbreak and not raw, so Ctrl-C and Ctrl-Z are signals. Ctrl-C ends the program by app/exit.
+ * Keys: cbreak and not raw, so Ctrl-C and Ctrl-Z are signals. Ctrl-C ends the program by app/exit,
+ * unless term_set_dialog has made it a key.
  * Ctrl-Z: term_next finds the signal, gives the terminal back and lets it stop the process; when it goes on, the terminal
  * is taken again only if the process stands in the foreground: `kill -CONT` in the background grabs nothing.
  * While the terminal is not ours term_is_ours is false, nothing is read and nothing is written.
@@ -53,6 +54,8 @@ bool term_is_ours(void);
 void term_suspend(void);
 /* While Esc would drop typed text, it waits longer for the rest of a sequence. */
 void term_set_typing(bool is_typing);
+/* While a dialog is open, Ctrl-C sends no signal, and arrives as a key. */
+void term_set_dialog(bool is_open);
 /* Says that TERM is unknown, or is NULL. */
 const char *term_note(struct arena *ar);
 

@@ -85,7 +85,7 @@ static void help_run(const struct help_sink *si)
 	help_entry(si, "kafops", "saves the current replicas and throttles, then starts the partitions step by step. It waits if a broker is lost or a disk fills. "
 		"It elects a partition's new leader as the copy begins, or when the move ends. At the end it verifies the result and restores the throttles");
 	help_entry(si, "Kafka", "copies each new replica, and deletes the old one only when the copy has caught up. If nothing is copied, the replica list changes at once");
-	help_entry(si, "you", "can pause, stop or cancel at any time, or quit and leave it running. After Ctrl-C, Kafka finishes the moving partitions, and you can resume the rest");
+	help_entry(si, "you", "can pause, stop or cancel at any time, or quit and leave it running");
 }
 
 /* On the screen: what works in the view that it was opened from, and nothing else. */
