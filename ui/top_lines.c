@@ -21,6 +21,7 @@ enum piece_id {
 	UNKNOWNS,
 	CLUSTER,
 	SERVER,
+	OUTAGE,
 	BROKERS,
 	TRAFFIC,
 	GROUPS,
@@ -92,6 +93,8 @@ static void describe_cluster(const struct console *co, struct top_piece pieces[P
 	if (cluster_is_stale(cl))
 		return;
 	pieces[BROKERS].style = canvas_style_of(of_brokers);
+	status_outage(cl, pieces[OUTAGE].full);
+	pieces[OUTAGE].style = STYLE_WRONG;
 	status_traffic(cl, session_now(co->ss), pieces[TRAFFIC].full);
 	status_groups(cl, session_now(co->ss), pieces[GROUPS].full, pieces[GROUPS].brief);
 	pieces[GROUPS].style = STYLE_DEGRADED;
@@ -209,12 +212,13 @@ static struct layout_piece steps_of(enum piece_id id)
 		[RUN] = { .brief_at = 3, .drop_at = 6 },
 		[TRAFFIC] = { .drop_at = 4 },
 		[GROUPS] = { .brief_at = 5, .drop_at = 7 },
-		[BROKERS] = { .brief_at = 8, .drop_at = 11 },
-		[CLUSTER] = { .brief_at = 9 },
-		[CLOCK] = { .drop_at = 10 },
-		[UNKNOWNS] = { .drop_at = 12 },
-		[RISKS] = { .drop_at = 13 },
-		[VERDICT] = { .drop_at = 14 },
+		[BROKERS] = { .brief_at = 8, .drop_at = 12 },
+		[OUTAGE] = { .drop_at = 9 },
+		[CLUSTER] = { .brief_at = 10 },
+		[CLOCK] = { .drop_at = 11 },
+		[UNKNOWNS] = { .drop_at = 13 },
+		[RISKS] = { .drop_at = 14 },
+		[VERDICT] = { .drop_at = 15 },
 	};
 
 	return steps[id];

@@ -75,6 +75,7 @@ libcore_a_SOURCES = \
 	include/core/harm/harm.h \
 	include/core/health/causes.h \
 	include/core/health/report.h \
+	include/core/health/restart.h \
 	include/core/health/thresholds.h \
 	include/core/health/transients.h \
 	include/core/health/whatif.h \
@@ -309,6 +310,7 @@ libcore_a_SOURCES = \
 	src/core/harm/harm.c \
 	src/core/health/causes.c \
 	src/core/health/report.c \
+	src/core/health/restart.c \
 	src/core/health/thresholds.c \
 	src/core/health/transients.c \
 	src/core/health/whatif.c \

@@ -151,6 +151,9 @@ libview_a_SOURCES = \
 	src/view/overview/broker_pane.c \
 	src/view/overview/cause_rows.c \
 	src/view/overview/cause_rows.h \
+	src/view/overview/cause_steps.c \
+	src/view/overview/cause_texts.c \
+	src/view/overview/cause_texts.h \
 	src/view/overview/cause_titles.c \
 	src/view/overview/chart.c \
 	src/view/overview/chart.h \

@@ -18,7 +18,10 @@ console_start 160x50 KAFOPS_NO_PANES= demo --at 20s --view overview
 ok 'there is traffic' first_line_has -E ' in [1-9][0-9]* KiB/s'
 ok '... a log-dir move' screen_has -E 'log dir .*━.*─ .* audit.archive-0'
 ok '... and a blocked deletion' screen_has 'try 1: brokers 4 and 5 down'
-is 'each of the two brokers is named as its cause' "$(screen | grep -c 'It blocks the deletion')" 2
+ok 'the first broker is named as its cause' screen_has 'It blocks the deletion'
+keys Down
+ok '... and so is the second, under the cursor' grep -q 'It blocks the deletion' <(screen | grep -A2 '^> Broker 5')
+keys Up
 ok '... and no summary repeats the causes' screen_lacks '2 brokers down'
 ok 'work is not listed under Partitions' screen_lacks -E '^  (Deletions|Moves|Throttles) '
 keys ']' ']'

@@ -13,7 +13,7 @@ profiles '[profile prod-eu]' 'cluster-id = 9lkx3AmZTqWkXrJVxXnI8g' 'operate = ye
 	'[profile other]' 'cluster-id = ZZZZZZZZZZZZZZZZZZZZZZ' 'tint = red'
 console_start replay "$TRACES/cluster.trace" --at 13 --cluster prod-eu
 wait_text READ-ONLY
-ok 'the first line has the name' first_line_has -E '^ UNHEALTHY +prod-eu +2/3 brokers .* REPLAY 13s +READ-ONLY'
+ok 'the first line has the name' first_line_has -E '^ UNHEALTHY +prod-eu +1 offline +2/3 .* REPLAY 13s +READ-ONLY'
 ok '... and the rest is as without a profile' golden topics-unwell-80x24
 colour_of_name() { tmx capture-pane -p -e | head -1 | grep -q -- "$1"; }
 ok '... in its colour' poll colour_of_name $'\e\[1m\e\[32mprod-eu\|\e\[1;32mprod-eu'
@@ -24,7 +24,7 @@ ok 'a narrow one has it still' wait_text 'prod-eu'
 console_start replay "$TRACES/cluster.trace" --at 13 --cluster other
 wait_text 'WRONG CLUSTER'
 ok 'another cluster than the profile is for has a banner' golden profile-other-80x24
-ok '... below its name' first_line_has -E ' other +2/3 brokers'
+ok '... below its name' first_line_has -E ' other +1 offline +2/3'
 
 console_start 40x10 replay "$TRACES/cluster.trace" --at 13 --cluster a-cluster-with-a-long-name
 ok 'a long name is cut where there is no room' wait_text 'a-cluster…'

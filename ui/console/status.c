@@ -82,6 +82,17 @@ enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MA
 	return cluster_brokers_are_known(cl) && up < all ? CELL_WRONG : CELL_NORMAL;
 }
 
+void status_outage(const struct cluster *cl, char out[STATUS_WORD_MAX])
+{
+	int64_t n_offline = topic_count(&cl->totals, PT_OFFLINE), n_under_min = topic_count(&cl->totals, PT_UNDER_MIN);
+
+	out[0] = '\0';
+	if (n_offline > 0)
+		str_printf(out, STATUS_WORD_MAX, "%s offline", UNITS_COUNT(n_offline));
+	else if (n_under_min > 0)
+		str_printf(out, STATUS_WORD_MAX, "%s under min ISR", UNITS_COUNT(n_under_min));
+}
+
 static bool is_recent(wall_ms seen, wall_ms now)
 {
 	return now.ms - seen.ms < STATUS_RECENT_MS;

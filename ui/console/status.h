@@ -26,6 +26,8 @@ bool status_other_cluster(const struct cluster *cl, const struct policy *po, cha
 enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
 /* "in 212 MiB/s" and "2 groups in trouble". Line 1 queries nothing, so each is "" unless it is known and recent. */
 void status_traffic(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX]);
+/* "27 offline", else "31 under min ISR", else "". */
+void status_outage(const struct cluster *cl, char out[STATUS_WORD_MAX]);
 void status_groups(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
 
 /* "sizes and log dirs 4m old", in brief "sizes 4m old": the oldest answer of a connected broker, once it has missed the round of each minute. Otherwise "". */

@@ -108,6 +108,8 @@ static bool screen_update(struct screen *sc, const struct changes *ch, wall_ms n
 
 	if (sc->type->reads_journal)
 		journal_source_read(&sc->journal, sc->view, now);
+	if (sc->type->follows && sc->view->is_built)
+		view_set_cursor(sc->view, screen_key(sc));
 	differs = view_update(sc->view, sc->is_behind ? NULL : ch, &sc->qu, now);
 	sc->is_behind = false;
 	return differs && !sc->frozen;

@@ -83,6 +83,7 @@ struct view {
 	bool has_side;    /* its side pane is shown */
 	uint32_t reasons; /* CHG_* and VIEW_* */
 	bool is_built;
+	char *followed; /* the last key of the cursor that type->follows accepts; may be NULL */
 
 	struct page page;                /* a list uses only its table, its width and its arena */
 	struct list *list;               /* NULL in a page */
@@ -213,6 +214,8 @@ struct view_type {
 	const char *order_text, *tie_text;            /* "worst, then name" and "name" */
 	bool fits_shown; /* only the rows that pass the filter widen columns */
 	void (*style)(const struct item *it, struct row *row); /* after the cells are made */
+	/* The rows are made again when the cursor reaches such a row. */
+	bool (*follows)(const char *key);
 	/* Writes head lines about the row under the cursor, separated by newlines. */
 	void (*row_head)(const struct item *it, struct strbuf *out);
 };
@@ -223,6 +226,7 @@ struct view *view_new(
 void view_free(struct view **pp);
 /* Takes effect in the next update. */
 void view_resize(struct view *view, int width);
+void view_set_cursor(struct view *view, const char *key);
 void view_set_terminal(struct view *view, int height, bool is_ascii);
 /* `ch` has all changes since the view's last update, or is NULL if they are unknown. A NULL `qu`
  * keeps the query. Returns true if the view may look different. */

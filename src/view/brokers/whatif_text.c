@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
+#include "core/health/restart.h"
 #include "core/pattern/pattern.h"
 #include "core/problems/problems.h"
 #include "core/rescue/offline.h"
@@ -503,6 +504,36 @@ static const char *offline_dir_advice(const struct stop_question *question, stru
 		br->id, step);
 }
 
+/* Some harm stays, but the brokers that are down make the outage larger. */
+static const char *start_first_advice(
+	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
+{
+	const struct cluster *cl = question->cl;
+	struct restart_outage outage = { 0 };
+	struct ids down = { 0 };
+	SCOPED_STRBUF(sb);
+
+	for (size_t i = 0; i < wi->to_start.n; i++) {
+		int32_t id = wi->to_start.v[i];
+
+		if (cluster_broker_alive(cl, id) == KNOW_ABSENT && start_risk_of(cl, id).n_cut == 0)
+			ids_push(&down, id);
+	}
+	if (question->nodes.n == 1)
+		outage = restart_outage_of(cl, question->nodes.v[0], &(struct ids){ 0 });
+	if (down.n > 0)
+		strbuf_printf(&sb, "First start %s, and let the replicas catch up. ",
+			nodes_text(cl, &down, ar));
+	else if (outage.n_later < outage.n_now)
+		strbuf_put(&sb, "First let the other replicas catch up. ");
+	if (outage.n_later < outage.n_now)
+		strbuf_printf(&sb, "The stop then leaves %s offline, instead of %s. ",
+			str_counted(ar, outage.n_later, "partition"),
+			UNITS_COUNT((int64_t)outage.n_now));
+	ids_fini(&down);
+	return strbuf_to_arena(&sb, ar);
+}
+
 struct whatif_text whatif_text_of(const struct stop_question *question, const struct whatif *wi,
 	const char *connection, struct arena *ar)
 {
@@ -530,6 +561,9 @@ struct whatif_text whatif_text_of(const struct stop_question *question, const st
 		text.advice = offline_dir_advice(question, ar);
 	if (!text.advice)
 		text.advice = lasting_advice(question, wi, connection, ar);
+	if (wi->verdict == STOP_NEVER)
+		text.advice =
+			arena_printf(ar, "%s%s", start_first_advice(question, wi, ar), text.advice);
 	if (wi->verdict == STOP_UNKNOWN && wi->doubt.kind == STOP_SHORT_ISR)
 		text.advice = wait_advice(question->cl, wi, ar);
 	else if (wi->verdict == STOP_UNKNOWN)

@@ -45,6 +45,7 @@ void view_free(struct view **pp)
 	arena_free(&view->kept);
 	mem_free(&view->state);
 	mem_free(&view->arg);
+	mem_free(&view->followed);
 	mem_free(pp);
 }
 
@@ -52,6 +53,15 @@ void view_resize(struct view *view, int width)
 {
 	view->reasons |= width != view->page.width ? VIEW_WIDTH : 0;
 	view->page.width = width;
+}
+
+void view_set_cursor(struct view *view, const char *key)
+{
+	if (!view->type->follows || !view->type->follows(key) || str_same(key, view->followed))
+		return;
+	mem_free(&view->followed);
+	view->followed = mem_strdup(key);
+	view->reasons |= VIEW_WIDTH;
 }
 
 void view_set_terminal(struct view *view, int height, bool is_ascii)

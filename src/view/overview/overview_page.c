@@ -254,7 +254,7 @@ static void put_warnings(struct view *view)
 /* A cause or a counter shows each of these. */
 static bool is_shown_elsewhere(enum health_kind kind)
 {
-	if (kind == HEALTH_RUN_ATTENTION)
+	if (kind == HEALTH_RUN_ATTENTION || kind == HEALTH_DIR_FULL)
 		return true;
 	return kind >= HEALTH_BROKER_DOWN && kind <= HEALTH_UNDER_REPLICATED;
 }
@@ -326,7 +326,7 @@ static int put_needs(struct view *view, size_t room)
 	struct overview_state *ov = view->state;
 
 	ov->rows.n = 0;
-	cause_rows_put(&ov->rows, view, &ov->causes, room);
+	ov->n_spare = (int)cause_rows_put(&ov->rows, view, &ov->causes, room);
 	int causes_end = (int)ov->rows.n;
 
 	if (*ov->losses) {
@@ -350,7 +350,7 @@ static size_t count_needs(struct view *view)
 	survey_all(view, lines);
 	bool causes_fit = put_needs(view, 0) <= view->height;
 
-	ov->n_wanted = (int)ov->rows.n;
+	ov->n_wanted = (int)ov->rows.n + ov->n_spare;
 	if (!causes_fit && !*view->qu.text)
 		put_needs(view, (size_t)view->height);
 	return ov->rows.n;
@@ -389,6 +389,7 @@ static const struct view_type needs_pane = {
 	.is_outdated = survey_is_outdated,
 	.describe = describe_needs,
 	.lines = lines_of_needs,
+	.follows = cause_rows_has_key,
 	.count = count_needs,
 };
 
@@ -405,6 +406,7 @@ const struct view_type overview_page = {
 	LINE_LIST,
 	.is_dense = true,
 	.panes = panes,
+	.follows = cause_rows_has_key,
 	.state_size = sizeof(struct overview_state),
 	.close = survey_close,
 	.is_outdated = survey_is_outdated,

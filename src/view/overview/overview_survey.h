@@ -19,6 +19,7 @@ struct overview_state {
 	/* Of the pane. */
 	bool needs_person;
 	int n_wanted; /* rows, with all causes */
+	int n_spare;  /* of these, so that the pane keeps its height when the cursor moves */
 };
 
 /* For the view's type. */

@@ -203,15 +203,17 @@ def dirs_with_volumes(request):
     entries = []
     for path, topics in stored_replicas(request, wanted).items():
         used = broker.other_bytes + (sum(logs.values()) if broker.has_one_volume else logs[path])
+        dir_error = errors.KAFKA_STORAGE_ERROR if path in broker.failed_dirs else error
         listed = [compact_text(name) + compact_array([pack("iqq?b", *one, 0) for one in replicas]) + b"\0"
-                  for name, replicas in topics.items() if not error]
-        entries.append(pack("h", error) + compact_text(path) + compact_array(listed)
-                       + pack("qqb", total, total - used, 0))
+                  for name, replicas in topics.items() if not dir_error]
+        cordon = pack("?", broker.cordoned) if request.version > VOLUMES_VERSION else b""
+        entries.append(pack("h", dir_error) + compact_text(path) + compact_array(listed)
+                       + pack("qq", total, total - used) + cordon + b"\0")
     return pack("ih", 0, 0) + compact_array(entries) + b"\0"
 
 
 def dirs(request):
-    if request.version == VOLUMES_VERSION:
+    if request.version >= VOLUMES_VERSION:
         return dirs_with_volumes(request)
     wanted = requested_replicas(request.body)
     request.begin("dirs" if wanted is None else "sizes")

@@ -106,9 +106,10 @@ static void the_broker_that_most_offline_partitions_need_comes_first(void **stat
 	fixture_load_text(fx, tree.s);
 	show();
 	expect("Broker 5 is down");
-	expect("2 offline: a, b\n    Start broker 5 first, and keep its data");
-	expect("1 offline: c\n    Start broker 4, and keep its data");
-	expect("1 under-replicated: d\n    Start broker 6. If it is lost for good");
+	expect("2 offline: a, b\n    If it is lost for good");
+	expect("or earlier: 1 offline\n");
+	expect("or earlier: 1 under-replicated\n");
+	expect("1. Start brokers 5, 4, 6, and keep their data");
 }
 
 static void causes_that_do_not_fit_are_counted_and_open_with_enter(void **state)
@@ -119,7 +120,7 @@ static void causes_that_do_not_fit_are_counted_and_open_with_enter(void **state)
 		add_topic(arena_printf(ar, "t%d", id), arena_printf(ar, "1,%d", id), 1, "1");
 	fixture_load_text(fx, tree.s);
 	show();
-	expect("16 more causes");
+	expect("10 more causes");
 	expect("Under-replicated     20");
 	assert_true(overview_page.enter(view, "causes", &to));
 	view_free(&view);
@@ -143,10 +144,10 @@ static void long_names_cut_no_row_and_hide_no_step(void **state)
 	show();
 	expect("(kafka-3.kafka-headless.streaming-production.svc.cluster.local)");
 	expect("12 offline:");
-	expect("Start broker 3");
 	expect("0/d1");
-	expect("8 offline:");
-	expect("Restart broker 2 next. Run kafops safe-to-stop 2 to see what that stops.");
+	expect("8 offline");
+	expect("1. Start broker 3");
+	expect("restart broker 2: 8 partitions offline until");
 	expect("Offline              20");
 }
 
@@ -273,7 +274,7 @@ static void a_full_log_dir_gets_a_move_only_if_there_is_room(void **state)
 	expect("Broker 2, /d1 is 99 % full\n    No other log dir");
 	show_full_dir(980, "dir /d2 total=2000000000 usable=2000000000\n");
 	expect("To move 133MiB away");
-	expect("which deletes records");
+	expect("If that is too slow, delete records");
 	expect("kafops plan --free 2:/d1=133MiB");
 }
 

@@ -377,7 +377,7 @@ static void each_broker_that_is_out_of_sync_is_one_cause(void **state)
 	assert_shows(&ov, "3 (b3.example) is out of sync\n    1 under min ISR: b");
 	fixture_znode(ov.fx, "/brokers/topics/a/partitions/0/state", "{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1,3]}");
 	look(&ov, "");
-	assert_shows(&ov, "2 (b2.example) is out of sync\n    1 under-replicated: a");
+	assert_shows(&ov, "2 (b2.example) is out of sync: 1 under-replicated");
 	over_free(&ov);
 }
 

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "base/err.h"
+#include "core/health/causes.h"
 #include "core/problems/problems.h"
 #include "core/timeline/store.h"
 #include "src/view/overview/panes.h"
@@ -393,6 +394,8 @@ static void the_topic_on_its_last_copy_is_named_first(void **state)
 	put_topic(&sc->text, "single", (const char *const[]){ "1", NULL });
 	put_topic(&sc->text, "well", (const char *const[]){ "1,2,3", NULL });
 	fixture_load_text(sc->fx, sc->text.s);
+	show(sc, 80, 18, 0);
+	view_set_cursor(sc->view, arena_printf(sc->view->kept, "cause:%d:3:0", (int)CAUSE_LAGGING));
 	show(sc, 80, 18, 0);
 	assert_shows(sc, "4 under-replicated: single, large");
 	open_pane(sc, &partition_pane);
