@@ -19,6 +19,7 @@
 #include "base/fd.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/proctitle.h"
 #include "base/str.h"
 #include "batch/batch.h"
 #include "batch/usage.h"
@@ -329,6 +330,7 @@ int main(int argc, char **argv)
 	struct err err = { 0 };
 	int status;
 
+	proctitle_init(argc, argv);
 	fill_descriptors();
 	raise_file_limit();
 	mem_return_large();

@@ -15,6 +15,7 @@ libbase_a_SOURCES = \
 	include/base/mem.h \
 	include/base/minmax.h \
 	include/base/oddchar.h \
+	include/base/proctitle.h \
 	include/base/secret.h \
 	include/base/shorten.h \
 	include/base/str.h \
@@ -34,6 +35,7 @@ libbase_a_SOURCES = \
 	src/base/map.c \
 	src/base/mem.c \
 	src/base/oddchar.c \
+	src/base/proctitle.c \
 	src/base/secret.c \
 	src/base/shorten.c \
 	src/base/str.c \

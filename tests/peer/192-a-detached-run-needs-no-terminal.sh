@@ -36,6 +36,7 @@ is '--detach returns, and closes its output' "$(detach plain --command-config <(
     echo 'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="u" password="a-secret-word";'
 ))" 0
 ok '... and names the process' warns "continues in process $(run_processes) on"
+is '... which ps shows with its run' "$(ps -o args= -p "$(run_processes)" | xargs)" 'kafops-run plain'
 ok 'the process logs in with settings from a pipe, although the program is gone' poll has_requests 'change order plain=' 1
 is '... which reach no file and no argument' "$(grep -rlas a-secret-word "$XDG_STATE_HOME" "/proc/$(run_processes)/"{cmdline,environ})" ''
 wait_text '0 of 1 done, 1 moving'

@@ -13,9 +13,10 @@
 
 struct launch {
 	char cluster_id[NAME_MAX + 1];
-	char run[PATH_MAX]; /* its id, or the path of its file */
-	long token;         /* of its lease, which passes on without being free */
-	bool is_new;        /* this process has just checked the run's topics */
+	char name[NAME_MAX + 1]; /* of the run, for ps */
+	char run[PATH_MAX];      /* its id, or the path of its file */
+	long token;              /* of its lease, which passes on without being free */
+	bool is_new;             /* this process has just checked the run's topics */
 };
 
 /* Runs in the new process, calls launcher_report first, and never returns. */

@@ -5,12 +5,12 @@
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 
 #include "base/fd.h"
 #include "base/log.h"
+#include "base/proctitle.h"
 
 enum { START_MS = 10000, ANSWER_MS = START_MS + 2000 };
 
@@ -79,7 +79,7 @@ static struct launch_report start_process(const struct launch *launch, launch_fn
 		launcher.fd = fd;
 		signal(SIGCHLD, SIG_DFL);
 		setsid();
-		prctl(PR_SET_NAME, "kafops-run");
+		proctitle_set("kafops-run", launch->name);
 		drive(launch, ctx);
 	}
 	if (pid < 0) {
@@ -100,7 +100,7 @@ static void serve(launch_fn *drive, void *ctx)
 
 	leave_terminal();
 	signal(SIGCHLD, SIG_IGN); /* so that an ended run leaves no zombie */
-	prctl(PR_SET_NAME, "kafops-launcher");
+	proctitle_set("kafops-launcher", NULL);
 	while (read(launcher.fd, &launch, sizeof(launch)) == sizeof(launch)) {
 		struct launch_report report = start_process(&launch, drive, ctx);
 

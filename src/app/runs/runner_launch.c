@@ -60,6 +60,8 @@ static long start_process(struct runner *rn, struct run_slot *slot, struct err *
 	struct launch launch = { .token = lease_token(slot->lease), .is_new = slot->is_new };
 
 	str_printf(launch.cluster_id, sizeof(launch.cluster_id), "%s", rn->cluster_id);
+	str_printf(
+		launch.name, sizeof(launch.name), "%.*s", (int)run_name_length(slot->id), slot->id);
 	str_printf(launch.run, sizeof(launch.run), "%s", slot_argument(rn, slot));
 	slot->is_new = false;
 	slot_save_now(rn, slot);
