@@ -32,6 +32,9 @@ is 'a comma in a number is refused' "$(preview --from-file "$scratch/offsets.csv
 printf 'Topic,Partition,Current Offset,Reset To\norders,0,30,55\n' >"$scratch/offsets.csv"
 is 'so are two columns that could have the offsets' "$(preview --from-file "$scratch/offsets.csv")" '1 '
 ok '... with the question which' warns 'which column has the new offsets, .*Current Offset.* or .*Reset To'
+printf 'TOPIC,PARTITION,CURRENT-OFFSET\norders,0,55\norders,1,-\n' >"$scratch/offsets.csv"
+preview --from-file "$scratch/offsets.csv" >/dev/null
+ok 'a dash is named as a missing commit' warns 'partition 1 has no commit'
 truncate -s 1G "$scratch/offsets.csv"
 is 'so is a huge file' "$(preview --from-file "$scratch/offsets.csv")" '1 '
 ok '... which is not called a plan' warns 'the limit for an input file'

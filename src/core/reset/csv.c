@@ -337,6 +337,11 @@ static bool read_numbers(
 		return err_set(err, ERR_FORMAT,
 			"\"%s\" is not a partition. The columns are [group,]topic,partition,offset",
 			STR_QUOTE(partition, 40));
+	if (str_same(offset, "-")) /* as in kafka-consumer-groups --describe */
+		return err_set(err, ERR_FORMAT,
+			"partition %d has no commit, so its offset is \"-\". Remove the line, or "
+			"write an offset",
+			row->partition);
 	if (!str_to_i64(offset, 0, INT64_MAX, &row->offset))
 		return err_set(err, ERR_FORMAT,
 			"\"%s\" is not an offset. Write all digits, without a sign, separator or "

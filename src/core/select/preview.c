@@ -361,6 +361,19 @@ static void walk(struct previewer *pv, struct pattern *pn, bool (*is_late)(void 
 		set_hint(pv, prepared, &li, out);
 }
 
+/* Kafka drops the blanks, so `tmp .*` also matches tmp-1. */
+static void hint_blanks(const char *typed, const char *prepared, struct preview *out)
+{
+	const char *blank = strchr(typed + strspn(typed, " "), ' ');
+	char rest[PREVIEW_HINT_MAX];
+
+	if (!blank || !blank[strspn(blank, " ")])
+		return;
+	memcpy(rest, out->hint, sizeof(rest));
+	if (!str_printf(out->hint, sizeof(out->hint), "Blanks don't count, so the pattern is `%s`%s%s", prepared, *rest ? ". " : "", rest))
+		memcpy(out->hint, rest, sizeof(rest));
+}
+
 void previewer_look(struct previewer *pv, const char *typed, bool (*is_late)(void *ctx), void *ctx, struct preview *out)
 {
 	struct pattern *pn;
@@ -377,6 +390,7 @@ void previewer_look(struct previewer *pv, const char *typed, bool (*is_late)(voi
 		return;
 	}
 	walk(pv, pn, is_late, ctx, out);
+	hint_blanks(typed, pattern_prepared(pn), out);
 	pattern_free(&pn);
 }
 

@@ -249,6 +249,8 @@ static void a_name_that_takes_more_as_a_pattern_is_called_out(void **state)
 	assert_hint(be, "x.y,plain", "A dot matches any character, so `x.y|plain` also matches `x-y`. Type x\\.y,plain for those topics alone");
 	assert_hint(be, "test\\.a", "");
 	assert_hint(be, "test.*", "");
+	assert_hint(be, " test.* ", "");
+	assert_hint(be, "test .*", "Blanks don't count, so the pattern is `test.*`");
 	assert_hint(be, "plain", "");
 	bench_free(&be);
 }
