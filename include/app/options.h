@@ -113,7 +113,8 @@ struct options {
 	/* configs */
 	const char *added_configs, *deleted_configs;
 	const char *brokers;
-	bool all_settings;
+	bool all;                 /* settings, or records */
+	const char *offsets_file; /* of delete-records */
 	/* rescue */
 	bool accepts_loss, recreates, aborts;
 	dur_ms older_than;
@@ -166,6 +167,8 @@ const char *options_name(enum option_id id);
 /* The options that lead to a cluster, which a suggested command repeats. Ends with OPTIONS_COUNT. */
 extern const enum option_id options_of_connection[];
 /* `command` is "console" for none. */
+/* --group is an exact name for this command, not a pattern. */
+bool options_names_one_group(const struct options *opt);
 bool options_applies(enum option_id id, const char *command);
 /* Each option that has a meaning for the console or `info`, in order, for `info`: its name without dashes, the value in use,
  * and what set it: "default", "option --zookeeper", "variable KAFOPS_ZOOKEEPER", "FILE:3"; then what else a profile may say. */

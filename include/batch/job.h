@@ -41,6 +41,7 @@ struct batch_job {
 	/* The items of kafops groups. `pa` is NULL without --partitions. */
 	struct group_rows { struct group_row { const struct consumer_group *gr; const struct group_partition *pa; } *v; size_t n, cap; } group_rows;
 	struct reset_request *reset;       /* of reset-offsets */
+	struct cut_request *cuts;          /* of delete-records */
 	json_t *items;                     /* array of objects */
 	json_t *controllers;               /* for the envelope; may be NULL */
 	struct item_stream stream;         /* replaces `items` if it is set */
@@ -99,7 +100,7 @@ struct batch_command {
 	bool takes_exact_names;            /* in --topic, an existing topic's name selects only that topic */
 	bool only_looks;                   /* it can answer without topic configs, so it risks no broker for them (io/files/unanswered) */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
-	const struct batch_change_form *change; /* for changes/change.h; NULL: it doesn't use that */
+	const struct batch_change_form *change; /* for batch/change.h; NULL: it doesn't use that */
 	bool (*check_usage)(const struct batch_job *job, struct err *err); /* of its options; may be NULL */
 	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
 	bool (*prepare)(struct batch_job *job, struct err *err);
@@ -114,7 +115,8 @@ struct batch_command {
 
 #define COMMAND(id, ...) extern const struct batch_command cmd_##id;
 #include "batch/commands.def"
-extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_cluster_journal, cmd_group_partitions, cmd_abort_transaction, cmd_alter_configs, cmd_broker_configs; /* chosen by an option */
+extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_cluster_journal, cmd_group_partitions, cmd_abort_transaction, cmd_alter_configs, cmd_broker_configs,
+	cmd_delete_group; /* chosen by an option */
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));

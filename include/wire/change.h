@@ -52,6 +52,7 @@ struct wire_change {
 	bool is_local;        /* a KRaft broker doesn't forward the request to the controllers */
 	bool has_one_result; /* the error of the whole request counts for each item, also if it is 0
 			      */
+	bool answers_by_group; /* the name of a result is a group's, not a topic's */
 	/* Optional. Adds what an answer proves about the cluster. */
 	void (*conclude)(const struct request *rq, struct outcome *oc);
 };
@@ -66,6 +67,8 @@ extern const struct wire_change wire_offset_commit;
 extern const struct wire_change wire_offset_delete;
 extern const struct wire_change wire_write_markers;
 extern const struct wire_change wire_add_partitions;
+extern const struct wire_change wire_delete_records;
+extern const struct wire_change wire_delete_groups;
 
 /* All pointers of `out` lead into the arena. */
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,

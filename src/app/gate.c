@@ -161,6 +161,13 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		cm->items[i].is_journaled = is_outcome;
 		aftermath_put(&it, &re, &cm->items[i], fa.cl, cm->text);
 		*array_push(re.items, re.n_items, cap) = it;
+		for (size_t k = 0; phase != RECORD_REFUSED && k < cm->items[i].n_offsets; k++) {
+			struct record_item offset =
+				record_item_of(cm->ops, &cm->items[i].offsets[k]);
+
+			offset.outcome = it.outcome;
+			*array_push(re.items, re.n_items, cap) = offset;
+		}
 	}
 	aftermath_put_topics(&re, fa.cl, cm->text);
 	if (!is_outcome)
@@ -454,6 +461,7 @@ static enum gate_verdict start_sending(struct gate *g)
 		restart(g);
 		return decline(g, "Not sent: ", err.text);
 	}
+	command_address(cg->cm, g->opt.facts(g->opt.ctx).cl);
 	cg->step = CHANGE_SENDING;
 	gate_send_next(g);
 	if (g->was_sent)

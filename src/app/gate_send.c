@@ -224,6 +224,8 @@ void gate_send_next(struct gate *g)
 	for (size_t i = g->from; i < cg->cm->n_items; i++)
 		hold_back(g, &cg->cm->items[i], cg->stopped);
 	journal_outcomes(g, BROKER_NONE);
+	command_address(cg->cm, NULL);
+	g->from = g->to = 0;
 	cg->step = CHANGE_DONE;
 	if (g->was_sent)
 		say_end(g);

@@ -492,12 +492,17 @@ bool options_takes_value(const char *name)
 	return options_arg(name) != NULL;
 }
 
+bool options_names_one_group(const struct options *opt)
+{
+	return str_same(opt->command, "reset-offsets") || str_same(opt->command, "peek") || str_same(opt->command, "delete");
+}
+
 /* ---- parsing --------------------------------------------------------------------------- */
 
 static bool is_given_once(const struct option_row *row)
 {
 	return row->commands != NULL && (str_starts(row->commands, "plan") || str_starts(row->commands, "reassign") || str_starts(row->commands, "reset-offsets") ||
-		str_starts(row->commands, "configs") || str_starts(row->commands, "add-partitions"));
+		str_starts(row->commands, "configs") || str_starts(row->commands, "add-partitions") || str_starts(row->commands, "delete-records"));
 }
 
 static bool take_option(struct options *opt, int argc, const char *const *argv, int *i, struct err *err)
@@ -526,6 +531,8 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 	}
 	if (value == NULL || value[0] == '\0')
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
+	if (id == OPT_GROUP && opt->value[id] != NULL && options_names_one_group(opt))
+		return err_set(err, ERR_USAGE, "--group is given twice, but %s takes one group. Write one command for each group", opt->command);
 	if ((id == OPT_TOPIC || id == OPT_GROUP) && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice; put a comma between patterns", rows[id].name);
 	if (is_given_once(&rows[id]) && id != OPT_ACCEPT && opt->value[id] != NULL)

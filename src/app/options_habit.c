@@ -19,7 +19,7 @@
 #include "core/settings/secrets.h"
 
 /* What a line is about. If its words suggest several, the highest counts. */
-enum subject { TOPICS = 1, CONFIGS = 2, GROUPS = 4, OFFSETS = 8, RUNS = 16, ANY = 31 };
+enum subject { TOPICS = 1, CONFIGS = 2, GROUPS = 4, OFFSETS = 8, RUNS = 16, ELECTIONS = 32, DIRS = 64, ANY = 127 };
 
 static const struct {
 	const char *typed;
@@ -41,6 +41,11 @@ static const struct {
 	{ "reassign-partitions", RUNS },
 	{ "--resume", RUNS },
 	{ "--reassignment-json-file", RUNS },
+	{ "leader-election", ELECTIONS },
+	{ "--election-type", ELECTIONS },
+	{ "--all-topic-partitions", ELECTIONS },
+	{ "log-dirs", DIRS },
+	{ "--topic-list", DIRS },
 };
 
 enum use {
@@ -52,8 +57,7 @@ enum use {
 
 static const char only_topics[] = "kafops configs changes only topics, and lists broker settings with --broker ID or --broker all. Use kafka-configs for the rest";
 static const char no_creation[] = "kafops creates no topics. Use kafka-topics --create";
-static const char no_group_deletion[] =
-	"kafops deletes no groups. Use kafka-consumer-groups --delete, or remove the offsets with kafops reset-offsets --delete-offsets";
+static const char one_group[] = "kafops changes one group at a time. Write one command for each --group NAME; kafops groups lists the names";
 
 /* The first row that fits counts. */
 static const struct habit {
@@ -76,8 +80,7 @@ static const struct habit {
 	{ "--verbose", GROUPS, HABIT_DROP, NULL },
 	{ "--all-groups", GROUPS, HABIT_DROP, NULL },
 	{ "--all-groups", OFFSETS, HABIT_LACKING, "kafops resets one group at a time. Write --group NAME; kafops groups lists the names" },
-	{ "--delete", GROUPS | OFFSETS, HABIT_LACKING, no_group_deletion },
-	{ "delete", GROUPS, HABIT_LACKING, no_group_deletion },
+	{ "--delete", GROUPS, HABIT_COMMAND, "delete" },
 	{ "--reset-offsets", OFFSETS, HABIT_DROP, NULL },
 	{ "--partitions", OFFSETS, HABIT_OPTION, "--partition" },
 	{ "--dry-run", ANY, HABIT_DROP, NULL },
@@ -104,8 +107,18 @@ static const struct habit {
 	{ "--if-exists", ANY, HABIT_DROP, NULL },
 	{ "--topics", ANY, HABIT_OPTION, "--topic" },
 	{ "--under-min-isr", ANY, HABIT_OPTION, "--under-min-isr-partitions" },
+	/* kafka-leader-election, kafka-log-dirs */
+	{ "leader-election", ANY, HABIT_DROP, NULL },
+	{ "--all-topic-partitions", ANY, HABIT_DROP, NULL },
+	{ "--path-to-json-file", ANY, HABIT_LACKING, "kafops elect reads no file. Write kafops elect --topic PATTERN, and perhaps --partition N,N" },
+	{ "log-dirs", ANY, HABIT_DROP, NULL },
+	{ "--describe", DIRS, HABIT_OPTION, "--replicas" },
+	{ "--broker-list", DIRS, HABIT_OPTION, "--broker" },
+	{ "--topic-list", DIRS, HABIT_OPTION, "--topic" },
 	/* kafka-reassign-partitions, kafka-console-consumer */
 	{ "reassign-partitions", ANY, HABIT_DROP, NULL },
+	{ "--disallow-replication-factor-change", ANY, HABIT_LACKING,
+		"kafops has no --disallow-replication-factor-change. Remove it: the check without --execute names each change of a replication factor" },
 	{ "--generate", ANY, HABIT_COMMAND, "plan" },
 	{ "console-consumer", ANY, HABIT_LACKING, "kafops consumes no topics. To see a few records, use kafops peek" },
 	/* kubectl and shells */
@@ -149,6 +162,9 @@ static const struct habit_difference {
 	const char *text;
 } differences[] = {
 	{ "delete", "--delete", "--execute", previews_count },
+	{ "delete-records", "--offset-json-file", "--execute", previews_count },
+	{ "elect", "--election-type", "--execute", previews },
+	{ "dirs", "--describe", NULL, "kafops prints a table. With --json, its fields differ from those of Kafka's tool" },
 	{ "configs", "--alter", "--execute", previews_count },
 	{ "add-partitions", "--alter", "--execute", previews },
 	{ "reassign", "--cancel", "--execute", previews },
@@ -185,7 +201,7 @@ struct command_line {
 	struct strbuf topics;
 	const char *lack; /* why no line exists */
 	size_t n_names;
-	bool is_changed, is_unclear, is_dry_run, alters;
+	bool is_changed, is_unclear, is_dry_run, alters, deletes;
 	bool has_bare_name, has_topic_word, has_partitions;
 	bool has_broker_type, names_broker;
 };
@@ -221,7 +237,7 @@ static bool takes_value(const char *name, const char *next)
 		return false;
 	if (str_same(name, "--partitions"))
 		return next[0] >= '0' && next[0] <= '9';
-	if (str_same(name, "--entity-type") || str_same(name, "--state") || str_same(name, "--type"))
+	if (str_same(name, "--election-type") || str_same(name, "--entity-type") || str_same(name, "--state") || str_same(name, "--type"))
 		return true;
 	return options_takes_value(ha && ha->use == HABIT_OPTION ? ha->here : name);
 }
@@ -260,6 +276,7 @@ static void survey_word(struct command_line *ln, const char *name, const char *v
 		if (str_same(signs[i].typed, name) && signs[i].subject > ln->subject)
 			ln->subject = signs[i].subject;
 	ln->is_dry_run |= str_same(name, "--dry-run");
+	ln->deletes |= str_same(name, "--delete") || str_same(name, "delete");
 	ln->alters |= str_same(name, "--alter");
 	ln->has_broker_type |= str_same(name, "--entity-type") && str_same(value, "brokers");
 	ln->names_broker |= str_same(name, "--broker");
@@ -274,11 +291,19 @@ static void take_command(struct command_line *ln, const char *name)
 		ln->is_unclear = true;
 }
 
+static bool takes_group_pattern(const struct command_line *ln)
+{
+	return ln->subject == GROUPS && !ln->deletes;
+}
+
 static void add_option(struct command_line *ln, const char *name, const char *value)
 {
 	bool is_list = str_same(name, "--add-config") || str_same(name, "--delete-config") ||
-		(str_same(name, "--group") && ln->subject == GROUPS);
+		(str_same(name, "--group") && takes_group_pattern(ln));
 
+	for (size_t i = 0; !is_list && str_same(name, "--group") && i < ln->n; i++)
+		if (str_same(ln->words[i], name))
+			ln->lack = one_group;
 	for (size_t i = 0; is_list && value && i + 1 < ln->n; i++) {
 		if (!str_same(ln->words[i], name))
 			continue;
@@ -330,7 +355,7 @@ static void take_topic(struct command_line *ln, const char *name, bool is_option
 		name = arena_printf(ln->ar, "%.*s", (int)strcspn(name, ":"), name);
 		ln->has_partitions = ln->is_changed = true;
 	}
-	if (ln->subject == OFFSETS || ln->subject == CONFIGS)
+	if (ln->subject == OFFSETS || ln->subject == CONFIGS || ln->subject == ELECTIONS)
 		name = exact_pattern(ln, name);
 	ln->n_names++;
 	ln->has_bare_name |= !is_option;
@@ -342,6 +367,10 @@ static void take_topic(struct command_line *ln, const char *name, bool is_option
 
 static void take_bare_word(struct command_line *ln, const char *word)
 {
+	if (str_same(word, "groups") && ln->deletes) {
+		ln->is_changed = true;
+		return;
+	}
 	if (options_is_command(word)) {
 		take_command(ln, word);
 		return;
@@ -359,6 +388,17 @@ static void take_bare_word(struct command_line *ln, const char *word)
 		ln->is_unclear = true;
 	else
 		take_topic(ln, word, false);
+}
+
+/* The line is one of Kafka's tools, whose --timeout has that unit. */
+static bool counts_milliseconds(const struct command_line *ln)
+{
+	static const char *const words[] = { "reassign-partitions", "consumer-groups", "--describe", "--list", "--delete", "--reset-offsets" };
+
+	for (size_t i = 0; i < array_length(words); i++)
+		if (was_typed(ln, words[i]) && ln->subject >= GROUPS)
+			return true;
+	return false;
 }
 
 /* Takes an option whose meaning depends on its value or on other words. False: it is none. */
@@ -383,7 +423,18 @@ static bool take_special(struct command_line *ln, struct typed_word word)
 		ln->names_broker = true;
 		return true;
 	}
-	if (str_same(word.name, "--timeout") && was_typed(ln, "reassign-partitions") && word.value && typed_number(word.value, SIZE_MAX) >= 0) {
+	if (str_same(word.name, "--election-type") && word.value) {
+		if (!typed_is(word.value, SIZE_MAX, "preferred"))
+			ln->lack = "kafops elect makes only preferred elections. For an unclean election, use kafops rescue, which chooses the best replica";
+		return true;
+	}
+	if (str_ends(word.name, "throttle") && str_same(word.value, "-1")) {
+		add_option(ln, word.name, "none");
+		return true;
+	}
+	if (str_same(word.name, "--all-groups") && ln->deletes)
+		ln->lack = one_group;
+	if (str_same(word.name, "--timeout") && counts_milliseconds(ln) && word.value && typed_number(word.value, SIZE_MAX) >= 0) {
 		add_option(ln, "--timeout", arena_printf(ln->ar, "%sms", word.value));
 		return true;
 	}
@@ -412,7 +463,7 @@ static void take_word(struct command_line *ln, struct typed_word word)
 		take_bare_word(ln, name);
 	else if (str_same(name, "--topic") && word.value)
 		take_topic(ln, word.value, true);
-	else if (str_same(name, "--group") && word.value && ln->subject == GROUPS)
+	else if (str_same(name, "--group") && word.value && takes_group_pattern(ln))
 		add_option(ln, name, group_pattern(ln, word.value));
 	else
 		add_option(ln, name, word.value);
@@ -461,7 +512,8 @@ static void choose_output(struct command_line *ln)
 
 static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 {
-	static const char *const commands[] = { [CONFIGS] = "configs", [GROUPS] = "groups", [OFFSETS] = "reset-offsets", [RUNS] = "reassign" };
+	static const char *const commands[] = { [CONFIGS] = "configs", [GROUPS] = "groups", [OFFSETS] = "reset-offsets", [RUNS] = "reassign",
+		[ELECTIONS] = "elect", [DIRS] = "dirs" };
 	struct typed_word *typed = arena_alloc(ln->ar, (size_t)argc * sizeof(*typed));
 	size_t n = split_words(ln, argc, argv, typed);
 
@@ -477,6 +529,10 @@ static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 		ln->command = commands[ln->subject];
 		ln->is_changed = true;
 	}
+	if (ln->subject == GROUPS && ln->deletes && ln->n_names > 0)
+		ln->lack = "A group is deleted as a whole. To remove its offsets of one topic, use kafops reset-offsets --delete-offsets";
+	if (was_typed(ln, "--all-topic-partitions") && ln->n_names == 0)
+		strbuf_put(&ln->topics, ".*");
 	if (str_same(ln->command, "configs"))
 		complete_configs(ln);
 	choose_output(ln);
@@ -519,9 +575,10 @@ static void put_differences(struct strbuf *out, const struct command_line *ln)
 	for (size_t i = 0; i < array_length(differences); i++) {
 		const struct habit_difference *row = &differences[i];
 		bool is_of_command = row->command == NULL || str_same(row->command, ln->command);
+		bool needs_no_count = row->text == previews_count && ln->subject == GROUPS;
 
 		if (is_of_command && was_typed(ln, row->typed) && !was_typed(ln, row->unless_typed) && !ln->is_dry_run)
-			strbuf_printf(out, "%s. ", row->text);
+			strbuf_printf(out, "%s. ", needs_no_count ? previews : row->text);
 	}
 	if (ln->filter)
 		strbuf_put(out, "A script needs set -o pipefail to see a failure. ");

@@ -668,7 +668,7 @@ int batch_run(const struct options *opt, struct reach *reach)
 	an.command = opt->clear_leftover ? &cmd_clear_leftover : opt->list_runs ? &cmd_runs : command_find(opt->command);
 	if (an.command == &cmd_groups && opt->with_partitions)
 		an.command = &cmd_group_partitions;
-	if (opt->brokers)
+	if (an.command == &cmd_configs && opt->brokers)
 		an.command = &cmd_broker_configs;
 	if (an.command == &cmd_configs && (opt->added_configs || opt->deleted_configs || opt->value[OPT_UNDO]))
 		an.command = &cmd_alter_configs;
@@ -676,6 +676,8 @@ int batch_run(const struct options *opt, struct reach *reach)
 		an.command = &cmd_cluster_journal;
 	if (an.command == &cmd_cluster_journal && reach_error(reach))
 		return batch_give_up(opt, reach_error(reach)->text, reach_error(reach)->code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED);
+	if (an.command == &cmd_delete && opt->group)
+		an.command = &cmd_delete_group;
 	if (opt->aborts)
 		an.command = &cmd_abort_transaction;
 	if (!an.command) {

@@ -24,11 +24,9 @@
 static bool check_delete(const struct options *opt, struct err *err)
 {
 	if (!opt->topic_pattern)
-		return err_set(err, ERR_USAGE, "which topics? Write --topic PATTERN");
+		return err_set(err, ERR_USAGE, "which topics? Write --topic PATTERN, or --group NAME for a consumer group");
 	if (opt->execute && !opt->expect_count)
 		return err_set(err, ERR_USAGE, "--execute needs --expect-count N, the number of topics to delete. To see the number, run delete without --execute, which only shows what would be deleted");
-	if (opt->expect_count && typed_number(opt->expect_count, SIZE_MAX) < 0)
-		return err_set(err, ERR_USAGE, "--expect-count %s is not a number", STR_QUOTE(opt->expect_count, 40));
 	if (opt->wait && !opt->execute)
 		return err_set(err, ERR_USAGE, "--wait needs --execute");
 	return true;
@@ -55,8 +53,10 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 	/* Kafka's tool takes one of these at a time, and so do we: together they could mean "or" as well as "and". */
 	if (opt->under_replicated + opt->unavailable + opt->under_min_isr + opt->at_min_isr + opt->with_overrides > 1)
 		return err_set(err, ERR_USAGE, "use only one of --under-replicated-partitions, --unavailable-partitions, --under-min-isr-partitions, --at-min-isr-partitions and --topics-with-overrides");
-	if (str_same(opt->command, "delete") && !check_delete(opt, err))
+	if (str_same(opt->command, "delete") && !opt->group && !check_delete(opt, err))
 		return false;
+	if (opt->expect_count && typed_number(opt->expect_count, SIZE_MAX) < 0)
+		return err_set(err, ERR_USAGE, "--expect-count %s is not a number", STR_QUOTE(opt->expect_count, 40));
 	if (str_same(opt->command, "throttles") && opt->execute && !opt->clear_leftover)
 		return err_set(err, ERR_USAGE, "throttles --execute needs --clear-leftover");
 	if (str_same(opt->command, "events") && opt->watch_for > 0 && !opt->watch)
@@ -69,7 +69,7 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return err_set(err, ERR_USAGE, "dirs --topic needs --replicas");
 	if (opt->topic_pattern && !(job->pattern = pattern_new(opt->topic_pattern, err)))
 		return err_wrap(err, "--topic");
-	if (opt->group && !str_same(opt->command, "reset-offsets") && !str_same(opt->command, "peek") && !(job->groups = group_pattern(opt->group, err))) {
+	if (opt->group && !options_names_one_group(opt) && !(job->groups = group_pattern(opt->group, err))) {
 		pattern_free(&job->pattern);
 		return err_wrap(err, "--group");
 	}

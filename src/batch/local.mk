@@ -3,6 +3,7 @@
 libbatch_a_SOURCES = \
 	include/batch/activity.h \
 	include/batch/batch.h \
+	include/batch/change.h \
 	include/batch/commands.def \
 	include/batch/configs.h \
 	include/batch/diagnosis.h \
@@ -23,7 +24,6 @@ libbatch_a_SOURCES = \
 	src/batch/asking.h \
 	src/batch/batch.c \
 	src/batch/changes/change.c \
-	src/batch/changes/change.h \
 	src/batch/changes/change_consent.c \
 	src/batch/changes/change_consent.h \
 	src/batch/changes/cmd_add_partitions.c \
@@ -31,6 +31,8 @@ libbatch_a_SOURCES = \
 	src/batch/changes/cmd_configs.c \
 	src/batch/changes/cmd_delete.c \
 	src/batch/changes/cmd_delete.h \
+	src/batch/changes/cmd_delete_group.c \
+	src/batch/changes/cmd_delete_records.c \
 	src/batch/changes/cmd_deletions.c \
 	src/batch/changes/cmd_rescue.c \
 	src/batch/changes/cmd_reset_offsets.c \

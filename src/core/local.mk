@@ -9,6 +9,7 @@ libcore_a_SOURCES = \
 	include/core/change/check.h \
 	include/core/change/command.h \
 	include/core/change/commands.def \
+	include/core/change/delete_records.h \
 	include/core/change/election_defaults.h \
 	include/core/change/intents.h \
 	include/core/change/joined.h \
@@ -111,6 +112,7 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_outage.h \
 	include/core/reassign/plan_trial.h \
 	include/core/reassign/shares.h \
+	include/core/removal/cut.h \
 	include/core/removal/leader_outage.h \
 	include/core/removal/newcomer.h \
 	include/core/removal/removal.h \
@@ -190,6 +192,9 @@ libcore_a_SOURCES = \
 	src/core/change/commands/clear_throttles.c \
 	src/core/change/commands/config_effects.c \
 	src/core/change/commands/config_effects.h \
+	src/core/change/commands/cut_space.c \
+	src/core/change/commands/delete_groups.c \
+	src/core/change/commands/delete_records.c \
 	src/core/change/commands/delete_topics.c \
 	src/core/change/commands/deletion_check.c \
 	src/core/change/commands/deletion_check.h \
@@ -421,9 +426,13 @@ libcore_a_SOURCES = \
 	src/core/reassign/plan_marks.c \
 	src/core/reassign/plan_moves.c \
 	src/core/reassign/shares.c \
+	src/core/removal/cut.c \
+	src/core/removal/cut_file.c \
 	src/core/removal/leader_outage.c \
 	src/core/removal/newcomer.c \
+	src/core/removal/reader_loss.c \
 	src/core/removal/removal.c \
+	src/core/removal/removal_parts.h \
 	src/core/removal/succession.c \
 	src/core/rescue/offline.c \
 	src/core/reset/csv.c \

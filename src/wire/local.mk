@@ -31,6 +31,8 @@ libwire_a_SOURCES = \
 	src/wire/changes/alter_configs.c \
 	src/wire/changes/alter_log_dirs.c \
 	src/wire/changes/alter_reassignments.c \
+	src/wire/changes/delete_groups.c \
+	src/wire/changes/delete_records.c \
 	src/wire/changes/delete_topics.c \
 	src/wire/changes/elect_leaders.c \
 	src/wire/changes/group_offsets.c \

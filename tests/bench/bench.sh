@@ -12,7 +12,7 @@
 . "$(dirname "$0")/../lib/commit.sh"
 
 here=$top_srcdir/tests/bench
-default_parts='console commands planner plans names ssh trips caches clusters zookeeper kraft run saves drain'
+default_parts='console commands planner plans names ssh trips caches clusters zookeeper kraft records run saves drain'
 read -ra parts <<<"${BENCH:-$default_parts}"
 for part in "${parts[@]}"; do
     [[ " $default_parts drains " == *" $part "* ]] ||
@@ -38,6 +38,7 @@ run_part()
     drain) bash "$here/drains.sh" one ;;
     drains) bash "$here/drains.sh" all ;;
     clusters) AGAINST_PROGRAM=$KAFOPS compare clusters none ;; # its limits are multiples of one cluster's figures
+    records) AGAINST_PROGRAM=$KAFOPS compare records none ;; # no release has the command
     ssh) compare ssh ec9856a9 ;; # its limits are shares of that release's load
     planner) compare planner bbf8009b ;; # its limits are multiples of that release's figures
     trips) compare trips 4e71ef1e ;; # its limit is one more round trip than that release

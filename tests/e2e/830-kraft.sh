@@ -21,6 +21,7 @@ queries=(topics describe brokers deletions moves dirs throttles events info grou
 changes=('delete --topic orders --expect-count 1' 'elect --topic orders' 'throttles --clear-leftover' 'unregister 7'
     'reset-offsets --group group-0 --all-topics --to-latest --expect-partitions 20'
     'configs --topic orders --add-config retention.ms=1h --expect-count 1' 'add-partitions --topic orders --total 2'
+    'delete-records --topic orders --all --expect-count 1'
     'reassign --reassignment-json-file plan --expect-partitions 1' 'reassign --cancel --expect-partitions 1')
 changes=("${changes[@]/%/ --operate --execute}")
 

@@ -250,6 +250,8 @@ static void check_survey(const struct traffic_answer *an)
 #define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
 #define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
 #define decode_removed(...) wire_change_decode(&wire_offset_delete, __VA_ARGS__)
+#define decode_cuts(...) wire_change_decode(&wire_delete_records, __VA_ARGS__)
+#define decode_deleted_groups(...) wire_change_decode(&wire_delete_groups, __VA_ARGS__)
 #define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
 #define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
 #define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
@@ -356,6 +358,12 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		break;
 	case WIRE_OFFSET_DELETE:
 		FUZZ(wire_results, decode_removed, check_results);
+		break;
+	case WIRE_DELETE_RECORDS:
+		FUZZ(wire_results, decode_cuts, check_results);
+		break;
+	case WIRE_DELETE_GROUPS:
+		FUZZ(wire_results, decode_deleted_groups, check_results);
 		break;
 	case WIRE_APIS:
 		break;

@@ -439,6 +439,19 @@ static void dump_removed(struct strbuf *sb, const struct wire_results *rs)
 	dump_partitions(sb, rs, &committed);
 }
 
+static void dump_deleted_groups(struct strbuf *sb, const struct wire_results *rs)
+{
+	char path[64];
+
+	put_number(sb, "", "throttleTimeMs", rs->throttle_ms);
+	put_number(sb, "", "results.size", rs->n);
+	for (uint32_t i = 0; i < rs->n; i++) {
+		str_printf(path, sizeof(path), "results[%u].", (unsigned)i);
+		put_text(sb, path, "groupId", rs->v[i].name);
+		put_number(sb, path, "errorCode", rs->v[i].error);
+	}
+}
+
 static void dump_member(struct strbuf *sb, const struct reported_member *member)
 {
 	strbuf_printf(sb, " [%s %s %s%s", member->id, member->client_id, member->host, member->is_opaque ? " opaque" : "");
@@ -499,6 +512,8 @@ static void dump_survey(struct strbuf *sb, const struct traffic_answer *an)
 #define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
 #define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
 #define decode_removed(...) wire_change_decode(&wire_offset_delete, __VA_ARGS__)
+#define decode_cuts(...) wire_change_decode(&wire_delete_records, __VA_ARGS__)
+#define decode_deleted_groups(...) wire_change_decode(&wire_delete_groups, __VA_ARGS__)
 #define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
 #define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
 #define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
@@ -603,6 +618,12 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		break;
 	case WIRE_OFFSET_DELETE:
 		DECODE(wire_results, decode_removed, dump_removed(sb, &out));
+		break;
+	case WIRE_DELETE_RECORDS:
+		DECODE(wire_results, decode_cuts, dump_partitions(sb, &out, &committed));
+		break;
+	case WIRE_DELETE_GROUPS:
+		DECODE(wire_results, decode_deleted_groups, dump_deleted_groups(sb, &out));
 		break;
 	case WIRE_APIS:
 		break;

@@ -66,6 +66,26 @@ ok '... and runs the plan with them' script "$line --operate --expect-partitions
 offer "${verify[@]}"
 ok '... so that --verify succeeds' script "$line >/dev/null"
 
+offer kafka-leader-election.sh --election-type preferred --topic orders --partition 0
+is 'an election gets its partition' "$(script "$line --json | jq -c '[.items[] | [.topic, .partition]]'")" '[["orders",0]]'
+offer kafka-leader-election.sh --election-type PREFERRED --all-topic-partitions
+is '... or all partitions' "$(script "$line --json | jq '.items | length'")" 3
+offer kafka-leader-election.sh --election-type unclean --all-topic-partitions
+ok 'an unclean election leads to a rescue' warns 'use kafops rescue'
+offer kafka-log-dirs.sh --describe --broker-list 2 --topic-list orders,tmp.a
+is 'log dirs get their brokers and topics' \
+    "$(script "$line --json | jq -c '[.items[] | [.broker, .topic]]'")" '[[2,"orders"],[2,"tmp.a"]]'
+offer kafka-reassign-partitions --execute --reassignment-json-file plan.json --throttle -1
+ok 'the throttle -1 is none' warns 'Write: .*--throttle none'
+offer kafka-reassign-partitions --execute --reassignment-json-file plan.json --disallow-replication-factor-change
+ok 'an option that kafops lacks gets a sentence' warns 'kafops has no --disallow-replication-factor-change'
+offer kafka-consumer-groups --reset-offsets --group g1 --group g2 --all-topics --to-earliest
+ok 'two groups are not joined into one name' warns 'one group at a time'
+offer kafka-consumer-groups --describe --group g1 --timeout 15000
+ok "the groups' timeout stays in milliseconds too" warns '--timeout 15000ms'
+offer kafka-consumer-groups --delete --group a.b
+ok 'the deletion of a group keeps its exact name' warns 'Write: kafops delete .*--group a.b( |$)'
+
 offer kafka-topics --delete --topic "$(printf 'topic-%d,' {1..60})tmp.a"
 is 'a line that is too long is not offered in part' "$line" ''
 offer kafka-topics --alter --topic orders --partitions 3

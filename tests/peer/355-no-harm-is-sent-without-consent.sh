@@ -69,6 +69,7 @@ draw_consent()
     ((accepts_loss == 0)) || [ "${batch[0]}" = delete ] || consent=--accept-data-loss
     for i in "${!topics[@]}"; do
         local accepts_topic=$((RANDOM % 3 == 0))
+        [ "${batch[0]}" != delete-records ] || accepts_topic=0 # it can cause no outage
         ((accepts_topic == 0)) || consent+=" --accept '${topics[i]/./\\.}'"
         case ${harm[i]}-$accepts_loss-$accepts_topic in
         none-* | loss-1-* | outage-*-1) permitted+=("${topics[i]}") ;;

@@ -75,6 +75,23 @@ case_add_partitions()
     guarded=yes
 }
 
+case_delete_records()
+{
+    peer=(cluster kraft groups configurable)
+    batch=(delete-records --topic t0 --all --accept-data-loss --expect-count 1 --expect-cluster lax)
+    console=(topics 't0 .* 2.0 KiB' /t0 Enter X all Enter)
+    answers=(t0 lax)
+    guarded=yes
+}
+
+case_delete_groups()
+{
+    peer=(cluster groups)
+    batch=(delete --group billing)
+    console=(groups billing /billing Enter D)
+    answers=(1)
+}
+
 case_abort_transaction() { single='only batch has it'; }
 case_mark_topics() { single='only the console has it'; }
 case_move_controller() { single='only the console has it'; }

@@ -55,6 +55,20 @@ harms_alter_configs()
     changed() { alone configs --topic '.*' --json | jq -r '.items[] | select(.name == "retention.ms") | .topic' | xargs; }
 }
 
+# A writer does no harm, because the topic stays.
+harms_delete_records()
+{
+    batch=(delete-records --to-offset 50)
+    keys_of=(X 50 Enter)
+    situations=(
+        'none:{}'
+        "none:$(partition '{is_written: true}')"
+        "none:$(group '{offsets: {T: {"0": 50}}}')"
+        "loss:$(group '{offsets: {T: {"0": 49}}}')"
+    )
+    changed() { alone delete-records --topic 'x.*,y' --to-offset 0 --json | jq -r '.items[] | select(.start == 50).topic' | xargs; }
+}
+
 harms_mark_topics() { elsewhere='it has the check of delete_topics, and needs ZooKeeper'; }
 harms_reassign_partitions() { elsewhere='test_plan_harms.c draws the harms of a run'; }
 harms_move_log_dirs() { harms_reassign_partitions; }
@@ -64,6 +78,7 @@ harms_order_replicas() { harms_rescue; }
 harms_elect_unclean() { harms_rescue; }
 harms_abort_transaction() { harms_rescue; }
 harms_reset_offsets() { elsewhere='skipping records is what it is for'; }
+harms_delete_groups() { elsewhere='it refuses a group with members, and has an undo'; }
 harms_add_partitions() { elsewhere='what readers miss depends on settings that kafops cannot see'; }
 harms_clear_throttles() { elsewhere='it refuses a throttle that is in use'; }
 harms_unregister_broker() { elsewhere='it refuses a broker with replicas'; }

@@ -8,6 +8,7 @@ from collections import Counter
 from concurrent import futures
 from typing import Callable, NamedTuple
 
+import deletions
 import isolation
 import moves
 import resets
@@ -48,6 +49,10 @@ CHANGES = [
     Change(resets.copy_to_new_group),
     Change(resets.skip_record, ("transactional",)),
     Change(topic_changes.add_partitions),
+    Change(deletions.delete_all, DELETABLE),
+    Change(deletions.delete_by_age, DELETABLE),
+    Change(deletions.delete_by_offset, DELETABLE),
+    Change(deletions.delete_and_restore_group),
 ]
 
 

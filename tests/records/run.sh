@@ -16,7 +16,7 @@
 
 runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56 4.4.0-moves:35 2.8.2-moves:35 4.4.0-stops:3 2.8.2-stops:3}
 sample_seconds=60
-[ $# = 0 ] || runs=$1:42 sample_seconds=12
+[ $# = 0 ] || runs=$1:54 sample_seconds=12
 [[ ${1:-} != *-moves ]] || runs=$1:8
 [[ ${1:-} != *-stops ]] || runs=$1:1
 command -v python3 >/dev/null || skip_all "python3 is not installed"

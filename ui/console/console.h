@@ -308,13 +308,14 @@ obstacle_fn console_go_on_obstacle, console_znode_obstacle, console_stop_obstacl
 /* console_command.c: the keys that begin a change */
 struct subject_source;
 extern const struct subject_source on_cluster, on_broker, on_topics, on_topic, on_partitions, on_not_preferred, on_controller_problem,
-	on_stalled_deletion;
+	on_stalled_deletion, on_groups;
 /* A CHANGE row of actions.def. */
 struct command_key {
 	enum action action;
 	const struct command_ops *ops;
 	const struct subject_source *on;
 };
+const char *console_group_on_view(const struct console *co); /* the opened group, else the group under the cursor, or NULL */
 void console_command_start(struct console *co, const struct command_key *key, const char *typed); /* asks for a parameter if `typed` is "" */
 const char *console_command_obstacle(const struct console *co, const struct command_key *key);
 void console_put_marker(struct console *co);    /* of the opened deletion */

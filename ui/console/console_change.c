@@ -431,9 +431,12 @@ static void finish(struct console *co, const struct command *cm)
 static void say_result(struct console *co, const char *text, bool is_bad)
 {
 	const struct command *cm = co->world.op.change->cm;
+	const char *leftover = change_leftover_groups(co->world.op.change);
 	bool has_advice = cm->ops->afterwards != NULL && !console_is_confirming(co);
 
-	if (!is_bad && cm->is_undo)
+	if (!is_bad && leftover)
+		console_say(co, false, "%s. %s {Groups} to delete them.", text, leftover);
+	else if (!is_bad && cm->is_undo)
 		console_say(co, false, "The change is undone: %s.", text);
 	else if (!is_bad && has_advice)
 		console_say(co, false, "%s. %s", text, console_advice(co, cm->ops->afterwards));
@@ -457,7 +460,7 @@ void console_change_update(struct console *co)
 	if (!console_is_unread(co) &&
 		gate_take_message(co->world.op.gate, text, sizeof(text), &is_bad)) {
 		say_result(co, text, is_bad);
-		co->is_until_deleted = !is_bad;
+		co->is_until_deleted = !is_bad && !change_leftover_groups(co->world.op.change);
 	}
 	if (!console_is_unread(co) && co->world.op.unconfirmed != NULL)
 		say_unconfirmed(co, "");

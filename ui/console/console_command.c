@@ -4,10 +4,12 @@
 
 #include <string.h>
 
+#include "base/map.h"
 #include "base/mem.h"
 #include "base/typed.h"
 #include "core/change/unsent.h"
 #include "view/deletions/deletion_views.h"
+#include "view/groups/group_text.h"
 #include "view/overview/overview_views.h"
 #include "view/topics/partition_fields.h"
 
@@ -19,6 +21,7 @@ struct subject_source {
 	const char *without;   /* the obstacle if there is no subject */
 	bool takes_topics;     /* the selected topics replace the subject */
 	bool takes_partitions; /* only the items of the selected rows stay */
+	bool takes_groups;     /* the selected groups replace the subject */
 	bool ends_range;       /* of topics that v has begun */
 };
 
@@ -46,6 +49,26 @@ static bool find_topic(const struct console *co, struct command_subject *subject
 	subject->topic = name != NULL ? cluster_topic_find(session_cluster(co->ss), name) : NULL;
 	subject->by_hand = subject->is_under_cursor = true;
 	return subject->topic != NULL;
+}
+
+const char *console_group_on_view(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const char *key = sc->type == &group_page ? sc->view->arg : screen_key(sc);
+
+	return key && str_starts(key, GROUP_KEY) ? key + strlen(GROUP_KEY) : NULL;
+}
+
+static bool find_group(const struct console *co, struct command_subject *subject)
+{
+	subject->name = console_group_on_view(co);
+	return subject->name != NULL;
+}
+
+static bool has_selected_groups(const struct console *co, const struct subject_source *on)
+{
+	return on->takes_groups && (console_where(co) & IN_GROUPS) &&
+		console_count_selected(co) > 0;
 }
 
 /* The overview's line, or a row of its pane of brokers. */
@@ -91,6 +114,8 @@ const struct subject_source on_topics = { find_topic, NO_TOPIC, .takes_topics = 
 const struct subject_source on_topic = { find_topic, .without = NO_TOPIC };
 const struct subject_source on_partitions = { find_topic, NO_TOPIC, .takes_partitions = true,
 	.ends_range = true };
+const struct subject_source on_groups = { find_group, "No group is under the cursor.",
+	.takes_groups = true };
 const struct subject_source on_not_preferred = { is_on_not_preferred,
 	"This works on a broker, and on the line Not preferred.", .ends_range = true };
 const struct subject_source on_controller_problem = { is_controller_problem,
@@ -98,11 +123,13 @@ const struct subject_source on_controller_problem = { is_controller_problem,
 const struct subject_source on_stalled_deletion = { is_stalled_deletion,
 	.without = "A new controller doesn't help this deletion." };
 
-/* For selected topics, the subject is the cluster. */
+/* For selected topics or groups, the subject is the cluster. */
 static bool find_subject(
 	const struct console *co, const struct subject_source *on, struct command_subject *subject)
 {
 	if (on->find == NULL || (on->takes_topics && choice_count(co->marks) > 0))
+		return true;
+	if (has_selected_groups(co, on))
 		return true;
 	return on->find(co, subject);
 }
@@ -143,6 +170,17 @@ static void select_topics(struct console *co, struct command *cm, const char *pa
 	mem_free(&marks);
 }
 
+static void select_groups(struct console *co, struct command *cm)
+{
+	struct command_facts fa = operate_facts(&co->world.op);
+	struct map_iter selected = map_iter(screens_top(&co->st)->view->selected);
+	const char *key;
+
+	while (map_next(&selected, &key, NULL))
+		cm->ops->select(
+			cm, &fa, &(struct command_subject){ .name = key + strlen(GROUP_KEY) });
+}
+
 static void keep_selected_partitions(struct console *co, struct command *cm)
 {
 	struct row_places rows = console_selection(co);
@@ -164,6 +202,9 @@ static void begin(
 	if (key->on->takes_topics && subject->topic == NULL) {
 		select_topics(co, cm, subject->parameter);
 		use = SELECTED_TOPICS;
+	} else if (has_selected_groups(co, key->on)) {
+		select_groups(co, cm);
+		use = SELECTED_ROWS;
 	} else {
 		key->ops->select(cm, &fa, subject);
 	}

@@ -138,7 +138,7 @@ const char *keymap_place(uint64_t where)
 	case IN_OFFLINE: return "Rescue and a partition";
 	case IN_STEERING: return "Moves and runs";
 	case IN_REASSIGNING: return "Topics, brokers, log dirs, replicas and moves";
-	case IN_SELECTING: return "Partitions, replicas, moves and the plan";
+	case IN_SELECTING: return "Partitions, replicas, moves, groups and the plan";
 	case IN_CANCELLING: return "Moves, runs, partitions and replicas";
 	case IN_OPENING: return "Rows that can be opened";
 #define PAGE(id, title) case IN_##id: return title;

@@ -26,15 +26,6 @@ void console_reset_end(struct console *co)
 	mem_free(&co->reset);
 }
 
-/* The opened group, else the group under the cursor, or NULL. */
-static const char *group_on_view(const struct console *co)
-{
-	const struct screen *sc = screens_top(&co->st);
-	const char *key = sc->type == &group_page ? sc->view->arg : screen_key(sc);
-
-	return key && str_starts(key, GROUP_KEY) ? key + strlen(GROUP_KEY) : NULL;
-}
-
 /* ---- from the key to the check ---- */
 
 static bool is_in_scope(const struct reset_ui *ui, const struct group_partition *pa)
@@ -248,11 +239,17 @@ static void ask_target(struct console *co, struct reset_ui *ui)
 
 void console_reset(struct console *co, bool is_undo)
 {
-	const char *name = group_on_view(co);
+	const char *name = console_group_on_view(co);
 	struct reset_ui ui = { .action = is_undo ? ACTION_UNDO_RESET : ACTION_RESET_OFFSETS };
 
 	if (!name)
 		return;
+	const struct consumer_group *gr = traffic_group(session_cluster(co->ss)->traffic, name);
+
+	if (gr && reset_why_impossible(gr)) {
+		console_say(co, true, "%s", reset_why_impossible(gr));
+		return;
+	}
 	/* The reset changes the order of the rows, and the cursor must stay on its row. */
 	tablewin_move(&screens_top(&co->st)->tw, screen_table(screens_top(&co->st)), 0);
 	console_change_cancel(co); /* an earlier reset would select with the new target */

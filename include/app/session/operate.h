@@ -40,7 +40,7 @@ struct change_order {
 enum flow_step {
 	FLOW_IDLE,
 	FLOW_SELECTING, /* reads what the items are made from */
-	FLOW_SELECTED,  /* with `reads_again`: reads before the check of a confirmed order */
+	FLOW_SELECTED,  /* reads again before the check: by `reads_again` or `awaits_clients` */
 	FLOW_CHECKED,   /* the gate has the change, and waits for the operator */
 	FLOW_CONFIRMED, /* after the typed answer: awaits a read, or the check for writes */
 	FLOW_SENDING,
@@ -72,8 +72,8 @@ struct operate {
 
 	struct change_order order; /* owns its command until the gate takes it */
 	struct change_read read;
-	bool awaits_evidence; /* in FLOW_CONFIRMED: the other waits are over */
-	mono_ms applied_by;
+	bool awaits_evidence;           /* in FLOW_CONFIRMED: the other waits are over */
+	mono_ms settled_by, applied_by; /* the ends of the waits before the check, and after it */
 	struct session *ss;
 	const struct policy *po;
 	struct gate_options gate_options;

@@ -46,6 +46,16 @@ static inline bool change_awaits_quota(const struct change *cg)
 	return cg->retry_at.ms != 0;
 }
 
+/* After a deletion of topics that has succeeded: a sentence about their groups, or NULL. */
+static inline const char *change_leftover_groups(const struct change *cg)
+{
+	const struct finding *fi = findings_find(&cg->findings, GROUPS_WITHOUT_TOPICS, NULL);
+
+	if (!fi || command_totals(cg->cm).n[ITEM_DONE] < cg->cm->n_items)
+		return NULL;
+	return fi->text;
+}
+
 #define TEXT_QUOTA "the controller's quota (controller_mutation_rate)"
 
 static inline bool change_can_deselect(const struct change *cg)

@@ -12,6 +12,7 @@ struct check {
 	const struct cluster *cl;
 	const struct command_facts *fa;
 	struct command_item *item; /* that new findings are about; NULL: the whole command */
+	bool names_topics;         /* a new finding has the name of its item's topic */
 	void *own;                 /* for the command's use */
 	struct findings out;
 };
@@ -37,6 +38,11 @@ bool check_controller(struct check *ck, const char *task);
 const char *check_ids(struct arena *ar, const char *noun, struct ids *ids);
 /* Why a znode isn't available: "doesn't exist". */
 const char *check_missing(struct check *ck, const struct fact *fact, const char *why);
+
+static inline bool item_begins_topic(const struct command *cm, size_t at)
+{
+	return at == 0 || !str_same(cm->items[at].topic, cm->items[at - 1].topic);
+}
 
 /* guards.c. command_check applies all guards to each command, by its `effect`. */
 /* For a command that leaves such items out, so that the others can still be changed. */

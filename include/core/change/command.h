@@ -26,7 +26,8 @@ enum topic_effect {
 	EFFECT_NONE,         /* not guarded: moves, elections, resets and rescues */
 	EFFECT_DELETES,      /* the check also gets an appraisal and the earlier requests */
 	EFFECT_EDITS_CONFIG, /* an item's `removal` says whether that removes records */
-	EFFECT_ADDS_PARTITIONS
+	EFFECT_ADDS_PARTITIONS,
+	EFFECT_CUTS_LOGS /* its items are partitions, each with the `removal` of its topic */
 };
 
 /* What a command's records mean for the duties (core/duties/ledger.h). */
@@ -39,6 +40,8 @@ enum aftermath {
 	AFTERMATH_SETTINGS,
 	AFTERMATH_CLEANING /* a cancel leaves retention off, which only the run knows */
 };
+
+enum { SETTLING_MS = 10000 }; /* twice the default auto.commit.interval.ms */
 
 /* What a command's needs are for. */
 enum command_phase {
@@ -149,7 +152,8 @@ struct command_ops {
 	const struct command_parameter *parameter; /* NULL: none */
 	/* Sets the items' `before` again; see undo.h. NULL: the command has no undo. */
 	const struct command_ops *inverse;
-	bool is_resumable; /* a later command reads its items, as an undo would */
+	bool journals_offsets; /* its items are groups, and have `offsets` */
+	bool is_resumable;     /* a later command reads its items, as an undo would */
 
 	const char *view;         /* of the console, which shows the result */
 	bool opens_view;          /* afterwards; else the console returns to where it was */
@@ -172,6 +176,8 @@ struct command_ops {
 	void (*complete)(struct command *cm, const struct command_facts *fa);
 	/* Optional. Renews the forecasts of the items, when a round has ended. */
 	void (*forecast)(struct command *cm, const struct command_facts *fa);
+	/* Optional. True delays the check by up to SETTLING_MS, because clients may end a harm. */
+	bool (*awaits_clients)(const struct command *cm, const struct cluster *cl);
 	/* Optional. Fits an item of an undo to the present cluster, before it is added. */
 	void (*adapt_undo)(struct command *cm, const struct cluster *cl, struct command_item *it);
 	void (*check)(struct check *ck);
@@ -181,6 +187,8 @@ struct command_ops {
 	 * a kind. `tp` is NULL if the item's topic was deleted. */
 	struct finding (*obstacle)(const struct command_item *it, const struct cluster *cl,
 		const struct topic *tp, struct arena *ar);
+	/* Optional. The `broker` of an item, as late as possible: after the confirmation. */
+	int32_t (*receiver)(const struct command_item *it, const struct cluster *cl);
 	/* Optional. Sets the broker, the API and more of the request for an item, as it is sent. */
 	void (*route)(const struct command_item *it, const struct cluster *cl, struct request *rq);
 	/* Optional. False: an earlier request in the journal forbids this item. */
@@ -247,8 +255,12 @@ struct command_item *command_add_topic(
 /* The item about the same thing as `like`, or NULL. */
 const struct command_item *command_item_find(
 	const struct command *cm, const struct command_item *like);
-/* Drops the items that aren't about one of these partitions. */
+/* Drops the items that are about other partitions, also among those that are left out. */
 void command_keep_partitions(struct command *cm, const struct ids *partitions);
+/* Keeps only the items of this consumer group, also among those that are left out. */
+void command_keep_group(struct command *cm, const char *group);
+/* Sets each item's `broker` by `receiver`, or without `cl` clears it again. */
+void command_address(struct command *cm, const struct cluster *cl);
 bool command_has_topic(const struct command *cm, const char *topic);
 bool command_has_settings(const struct command *cm);
 /* By broker, with BROKER_NONE last; then by topic, partition, setting and consumer group. */
@@ -294,6 +306,9 @@ struct reset_advice {
 	size_t n, cap, n_omitted;
 };
 #define TEXT_MORE_RESETS "%zu more resets are not shown. kafops groups --topic lists all readers."
+
+/* The kind of a finding that is meant for the result of a deletion of topics. */
+#define GROUPS_WITHOUT_TOPICS "groups-without-topics"
 
 /* The result of a check. Errors come first, then warnings, each sorted by topic. */
 struct findings {

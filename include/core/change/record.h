@@ -42,7 +42,7 @@ struct record_who {
 	const char *version;         /* of the program: "kafops 0.1" */
 };
 
-enum { RECORD_NO_OUTCOME = -1 };
+enum { RECORD_NO_OUTCOME = -1, RECORD_ANY_OUTCOME = -2 /* only for record_count */ };
 
 struct record_item {
 	const char *topic;           /* "" of a command that is about none */
@@ -121,6 +121,8 @@ bool record_read(const char *line, size_t n, struct record **out, struct err *er
 
 /* The command of a record, for its words. One that this version doesn't know gets neutral words. */
 const struct command_ops *record_ops(const struct record *re);
+/* The item is an offset of a deleted group. It shares the group's outcome, so counts leave it out. */
+bool record_item_is_offset(const struct record *re, const struct record_item *it);
 /* The command deletes topics, and the cluster queues such deletions. */
 bool record_queues_topics(const struct record *re);
 /* The word for the items that are done: "elected", "queued", or in KRaft mode "deleted". */

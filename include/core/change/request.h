@@ -23,6 +23,8 @@ enum request_api {
 	REQUEST_ELECT_UNCLEAN,
 	REQUEST_ABORT_TRANSACTION,
 	REQUEST_ADD_PARTITIONS,
+	REQUEST_DELETE_RECORDS,
+	REQUEST_DELETE_GROUPS,
 	REQUEST_STEPS, /* none: other commands do the work, and their driver reports the outcome */
 };
 
@@ -77,12 +79,17 @@ struct command_item {
 	const struct retired_broker *retired; /* only for REQUEST_UNREGISTER_BROKER */
 	const struct rescue_choice *rescue;   /* only in a rescue */
 	const struct reset_choice *reset;     /* only in a reset of offsets */
-	const struct removal *removal;        /* only in a change of topic configs */
+	const struct removal *removal;        /* of its topic, if it can remove records */
+	struct record_cut *cut;               /* only in a deletion of records */
 	struct transaction_marker marker;     /* only for REQUEST_ABORT_TRANSACTION */
 	int64_t start_offset;                 /* of that transaction */
 
 	/* Of a committed offset, in base64. NULL: none. */
 	const char *metadata_before, *metadata_after;
+
+	/* Only for a group: its offsets, which the journal keeps as further items. */
+	const struct command_item *offsets;
+	size_t n_offsets;
 
 	/* Only for a whole topic. */
 	uint32_t n_partitions, n_replicas;

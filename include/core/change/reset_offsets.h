@@ -6,6 +6,7 @@
 #include "core/change/command.h"
 #include "core/reset/target.h"
 
+struct consumer_group;
 struct group_partition;
 
 struct reset {
@@ -20,6 +21,8 @@ struct reset {
 
 /* Without items. Its needs are the group, these topics, and all that the target depends on. */
 struct command *command_reset_new(const struct reset *reset, const char *const *topics, size_t n);
+/* Why no group of its type can be reset, or NULL. */
+const char *reset_why_impossible(const struct consumer_group *gr);
 /* Why the group can't be reset now, or a finding without a kind. */
 struct finding reset_obstacle(const struct cluster *cl, const char *group, struct arena *ar);
 /* The same for a reset that may create the group, or is only exported. */

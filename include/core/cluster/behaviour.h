@@ -86,6 +86,8 @@ bool kafka_tool_may_break_dirs(const struct cluster *cl);
 bool broker_lacks_move_api(const struct broker *br);
 /* It can't remove a single offset of a group (before 2.4, and some services). `br` may be NULL. */
 bool broker_keeps_offsets(const struct broker *br);
+/* As a coordinator, it keeps a group whose topics are deleted (from 4.0 on). `br` may be NULL. */
+bool broker_keeps_bare_groups(const struct broker *br);
 /* On KRaft: no connected broker is in that mode any more, as after the rollback of a migration. */
 bool kafka_is_back_in_zookeeper(const struct cluster *cl);
 /* A rate of <default> limits the broker: from 3.9.0 on (KAFKA-10190). `br` may be NULL. */

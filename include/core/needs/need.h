@@ -17,7 +17,8 @@ enum {
 	NEED_PAST = 1 << 2,         /* the tail of OFFSETS_TOPIC */
 	NEED_SUSPECT_PAST = 1 << 3, /* that tail, if the group has lag and makes no progress */
 	NEED_STANDSTILLS = 1 << 4,  /* the next record of each partition that stands still */
-	NEED_NEXT_RECORDS = 1 << 5, /* of each partition with lag; with `edits`, if it is at risk */
+	NEED_NEXT_RECORDS =
+		1 << 5, /* of each partition with lag; in a forecast, if it is at risk */
 	NEED_SKIPPED_RECORDS = 1 << 6, /* the next records in each round, without a limit */
 	NEED_NEXT_DELETION = 1 << 7,   /* what retention deletes next, for `group` and `topics` */
 	NEEDS_OF_GROUPS = (1 << 8) - 1,
@@ -35,12 +36,13 @@ enum {
 	NEED_OFFSETS = 1 << 12,        /* the start and end of each partition of `topics` */
 	NEED_TOPIC_SETTINGS = 1 << 13, /* of `topics`, with defaults and sources */
 	NEED_RATES = 1 << 14,          /* new sizes, and the offsets of all logs that grow */
-	NEED_FORECAST = 1 << 15,       /* of `edits`; what they remove needs a full round */
+	NEED_FORECAST = 1 << 15,       /* of `edits` or `topics`; a removal needs a full round */
 	NEED_VALIDATION = 1 << 16,     /* Kafka checks `edits`; only with --operate */
 	NEED_NEWCOMERS = 1 << 20,      /* the offsets that show what `newcomers` would delete */
 	NEED_NEWEST_RECORDS = 1 << 18, /* of `topics`, until `deadline`; with NEED_OFFSETS */
-	NEED_FILLING = 1 << 21,  /* what expires soon in the log dirs that are short of room */
-	NEED_ACTIVITY = 1 << 22, /* of `topics`, or else of all: see core/rounds/activity.h */
+	NEED_FILLING = 1 << 21,     /* what expires soon in the log dirs that are short of room */
+	NEED_ACTIVITY = 1 << 22,    /* of `topics`, or else of all: see core/rounds/activity.h */
+	NEED_STABLE_ENDS = 1 << 23, /* of `topics`, read after their ends; with NEED_OFFSETS */
 	/* These two only say what a narrow round (core/rounds/narrow.h) must not leave out. */
 	NEED_SIZES = 1 << 17,       /* of `topics` and `brokers`; limits NEED_RATES to these */
 	NEED_CURRENT_LAG = 1 << 19, /* of the readers of `topics` */

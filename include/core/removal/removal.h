@@ -23,8 +23,9 @@ enum retention_blocker {
 /* What a removal costs one group, at most. */
 struct reader_loss {
 	const char *group;
-	int64_t lost;   /* removed before the group has read them */
-	int64_t missed; /* with auto.offset.reset=latest; includes `lost` */
+	int64_t lost;      /* removed before the group has read them */
+	int64_t missed;    /* with auto.offset.reset=latest; includes `lost` */
+	struct ids losing; /* the partitions in which it loses records */
 	/* Partitions whose start can pass the commit, and those without a commit inside the log. */
 	struct ids passed, outside;
 	bool has_members;
@@ -35,6 +36,7 @@ struct reader_loss {
 /* What retention or compaction can remove from a topic by the broker's next check. */
 struct removal {
 	bool is_possible;    /* else all is zero */
+	bool is_immediate;   /* a cut (cut.h), which leaves a reader no time; it has only readers */
 	const char *why_all; /* "compaction", if only "up to all" is known; else NULL */
 	const char *failure; /* why `records` is unknown; NULL: it is known */
 	int64_t records;     /* at most, including those that are written until the check */

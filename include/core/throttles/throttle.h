@@ -60,6 +60,7 @@ struct throttle {
 	size_t n_serves, cap_serves;
 	bool is_whole;       /* those are all */
 	bool is_ignored;     /* a rate of <default> that no live broker obeys */
+	bool lacks_list;     /* a rate of replication that no topic's list of replicas uses */
 	enum throttle_use use;
 	const char *why;     /* static; NULL: nothing is in doubt */
 	const char *run;     /* the open run that uses it; NULL: none */
@@ -69,8 +70,11 @@ struct throttles {
 	struct throttle *v;  /* brokers' first, <default> before all, by broker and setting; then topics', by name and setting */
 	struct arena *names;
 	size_t n, n_leftover;
+	bool has_unknown_run; /* a rate has the mark of a run, but no run of our folder uses it */
 	size_t n_unread;     /* config nodes of brokers and topics (and lists of such) that are not known: more may be set there */
 };
+
+#define TEXT_UNKNOWN_RUN "Another account's run may be unfinished. To see it, use its runs folder with --runs-dir."
 
 struct throttles throttles_of(const struct cluster *cl);
 void throttles_fini(struct throttles *th);

@@ -10,6 +10,7 @@ enum {
 	DETAILS_MS = 5000, /* a check also works without topic configs and a group's past */
 	LOADING_RETRIES = 3,
 	LOADING_RETRY_MS = 700,
+	SETTLING_EVERY_MS = 500,
 	VERIFY_EVERY_MS = 300
 };
 
@@ -269,6 +270,16 @@ static void read_for_selection(struct operate *op)
 	enter(op, FLOW_SELECTING);
 }
 
+static bool awaits_clients(const struct operate *op)
+{
+	const struct command *cm = op->order.cm;
+
+	if (!cm->ops->awaits_clients || !session_can_inquire(op->ss))
+		return false;
+	return !has_passed(op, op->settled_by) &&
+		cm->ops->awaits_clients(cm, session_cluster(op->ss));
+}
+
 static void take_items(struct operate *op)
 {
 	struct command_facts fa = operate_facts(op);
@@ -277,7 +288,11 @@ static void take_items(struct operate *op)
 	command_set_aside(cm);
 	if (cm->ops->complete)
 		cm->ops->complete(cm, &fa);
-	if (cm->ops->reads_again && op->order.is_confirmed) {
+	op->settled_by = deadline_in(op, SETTLING_MS);
+	if (awaits_clients(op)) {
+		begin_read(op, cm, PHASE_CHECK);
+		enter(op, FLOW_SELECTED);
+	} else if (cm->ops->reads_again && op->order.is_confirmed) {
 		begin_read(op, cm, PHASE_SEND);
 		enter(op, FLOW_SELECTED);
 	} else {
@@ -311,8 +326,17 @@ static void prepare(struct operate *op)
 		select_items(op);
 	if (op->step != FLOW_SELECTED || !advance_read(op))
 		return;
-	if (operate_is_late(op))
+	struct command_facts fa = operate_facts(op);
+	struct command *cm = op->order.cm;
+
+	if (operate_is_late(op)) {
 		end(op);
+		return;
+	}
+	if (cm->ops->forecast)
+		cm->ops->forecast(cm, &fa);
+	if (awaits_clients(op))
+		request_round(op, SETTLING_EVERY_MS);
 	else
 		check(op);
 }

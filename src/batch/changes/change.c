@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns options into the order and the confirmation of a change, and its result into items. */
-#include "change.h"
+#include "batch/change.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -39,6 +39,19 @@ bool batch_change_check_usage(const struct batch_job *job, struct err *err)
 	if (form->no_topic && !opt->topic_pattern)
 		return err_set(err, ERR_USAGE, "%s", form->no_topic);
 	return !parameter || parameter->is_valid(opt->parameter ? opt->parameter : "", err);
+}
+
+bool batch_read_partitions(const char *text, struct ids *out, struct err *err)
+{
+	for (size_t n; text; text = text[n] ? text + n + 1 : NULL) {
+		int32_t partition = typed_number(text, n = strcspn(text, ","));
+
+		if (partition < 0)
+			return err_set(
+				err, ERR_USAGE, "--partition needs numbers, such as 3 or 0,4");
+		ids_add(out, partition);
+	}
+	return true;
 }
 
 static void select_subjects(struct batch_change *bc)
@@ -134,11 +147,17 @@ static bool await_check(struct batch_change *bc)
 		.appraise_ms = appraisal_limit(job->opt),
 		.is_confirmed = job->opt->execute,
 		.consent = bc->consent };
+	bool has_announced = false;
 
 	if (job->command->change->select)
 		order.select = select_items;
 	operate_begin(bc->op, order);
 	while (operate_is_preparing(bc->op) && !job->loop.signal) {
+		if (bc->op->step == FLOW_SELECTED && bc->cm->ops->awaits_clients &&
+			!has_announced) {
+			batch_say("Waiting up to 10 s for running groups and open transactions.");
+			has_announced = true;
+		}
 		wait_a_turn(bc);
 		batch_date_answer(job);
 	}
@@ -243,7 +262,8 @@ static const char *why_miscounted(const struct batch_change *bc, const struct co
 	/* The journal's id names the items of an undo, but not the records that it removes. */
 	if (!given && bc->cm->destroys)
 		return arena_printf(ar, "this undo can remove records. Add --expect-count %zu.", n);
-	if (!needs_count(form, words) || expected == (int64_t)n || (!given && opt->value[OPT_UNDO]))
+	if (expected == (int64_t)n ||
+		(!given && (opt->value[OPT_UNDO] || !needs_count(form, words))))
 		return NULL;
 	return arena_printf(ar, "%s is %s, but %s would be %s.", count_option(form),
 		given ? given : "missing",
@@ -473,8 +493,10 @@ static void offer_undo(const struct batch_change *bc)
 
 	if (!has_undo || !may_have_changed)
 		return;
-	const char *undo = arena_printf(cm->text, "kafops %s%s --undo %s", job->opt->command,
-		batch_connection(job), record_id_text(id, job->sent_id));
+	const char *command = job->command->change->undo_command;
+	const char *undo = arena_printf(cm->text, "kafops %s%s --undo %s",
+		command ? command : job->opt->command, batch_connection(job),
+		record_id_text(id, job->sent_id));
 
 	if (cm->ops->inverse->forecast)
 		batch_note(job, "To preview its undo: %s", undo);
@@ -516,11 +538,47 @@ static const char *action_of(
 	if (cg->lacks_consent) {
 		const struct finding *own = findings_first_stop(&cg->findings, it->name);
 
+		if (!own)
+			own = findings_first_stop(&cg->findings, it->topic);
 		*error = own ? own->kind : "not-accepted";
 	}
 	for (size_t i = 0; i < cg->findings.n_errors; i++)
 		is_refused |= str_same(cg->findings.v[i].topic, it->name);
 	return is_refused ? "refused" : form->would;
+}
+
+json_t *batch_finding(const char *severity, const char *kind, const char *text)
+{
+	json_t *v = json_object();
+
+	json_put(v, "severity", json_text(severity));
+	json_put(v, "kind", json_text(kind));
+	json_put(v, "text", json_text(text));
+	return v;
+}
+
+static void push_findings(
+	json_t *list, const struct findings *fs, enum severity sv, const char *name)
+{
+	size_t n;
+	const struct finding *v = findings_about(fs, sv, name, &n);
+
+	for (size_t i = 0; i < n; i++)
+		json_push(list, batch_finding(severity_name(sv), v[i].kind, v[i].text));
+}
+
+json_t *batch_change_findings(const struct batch_change *bc, const struct command_item *it)
+{
+	const struct findings *fs = &bc->op->change->findings;
+	json_t *list = json_array();
+
+	for (int sv = SEVERITY_ERROR; !it->reason && sv >= SEVERITY_INFO; sv--) {
+		push_findings(list, fs, (enum severity)sv, NULL);
+		if (it->partition != PARTITION_NONE)
+			push_findings(list, fs, (enum severity)sv, it->topic);
+		push_findings(list, fs, (enum severity)sv, it->name);
+	}
+	return list;
 }
 
 /* Null for a field that isn't a plain member of the item. */

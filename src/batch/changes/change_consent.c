@@ -38,6 +38,8 @@ void consent_put_harms(const struct batch_change *bc, const struct command_item 
 	const struct finding *v = findings_about(fs, SEVERITY_WARNING, it->name, &n);
 	json_t *harms = json_object();
 
+	if (bc->cm->ops->effect == EFFECT_CUTS_LOGS)
+		v = findings_about(fs, SEVERITY_WARNING, it->topic, &n);
 	for (size_t i = 0; i < n; i++)
 		if (v[i].harm != HARM_NONE)
 			json_put(harms, harm_name(v[i].harm), json_text(v[i].kind));

@@ -3,7 +3,7 @@
 #ifndef BATCH_CHANGES_CHANGE_CONSENT_H
 #define BATCH_CHANGES_CHANGE_CONSENT_H
 
-#include "change.h"
+#include "batch/change.h"
 
 /* Appends the options that the command lacks. If the names are too many, a note says how to list
  * them. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops add-partitions: one item per new partition of a topic. */
-#include "change.h"
+#include "batch/change.h"
 
 static bool check_usage(const struct batch_job *job, struct err *err)
 {

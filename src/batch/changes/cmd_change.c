@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The batch commands that only run a change: elect, throttles --clear-leftover, unregister. */
 #include "app/exit.h"
-#include "change.h"
+#include "batch/change.h"
 #include "core/throttles/throttle.h"
 
 enum { ELECTION_NOT_NEEDED = 84 };
@@ -24,9 +24,34 @@ static bool fill_election(const struct batch_change *bc, const struct command_it
 	return it->state != ITEM_NOT_NEEDED || bc->job->opt->output != OUTPUT_TABLE;
 }
 
+static bool check_election_usage(const struct batch_job *job, struct err *err)
+{
+	struct ids partitions = { 0 };
+	bool is_valid = batch_read_partitions(job->opt->partitions, &partitions, err);
+
+	ids_fini(&partitions);
+	return is_valid && batch_change_check_usage(job, err);
+}
+
+static void draft_election(struct batch_change *bc)
+{
+	struct ids partitions = { 0 };
+
+	batch_change_draft(bc);
+	if (!batch_read_partitions(bc->job->opt->partitions, &partitions, NULL) ||
+		partitions.n == 0)
+		return;
+	command_keep_partitions(bc->cm, &partitions);
+	ids_fini(&partitions);
+	if (bc->job->has_match && bc->cm->n_items + bc->cm->n_left_out == 0) {
+		batch_fail(bc->job, "these topics have no such partition");
+		command_free(&bc->cm);
+	}
+}
+
 static const struct batch_change_form election = { &command_elect_leaders, "would-elect", "elected",
 	"not-needed", .no_topic = "which topics? Write --topic PATTERN, or --topic '.*' for all",
-	.fill = fill_election };
+	.draft = draft_election, .fill = fill_election };
 
 const struct batch_command cmd_elect = {
 	.list = BATCH_TOPICS,
@@ -40,7 +65,7 @@ const struct batch_command cmd_elect = {
 	.needs_brokers = true,
 	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.change = &election,
-	.check_usage = batch_change_check_usage,
+	.check_usage = check_election_usage,
 	.act = batch_change,
 	.takes_exact_names = true,
 };
@@ -79,6 +104,8 @@ static int clear_leftover(struct batch_job *job)
 		batch_warn(job,
 			"Some configs can't be read, so more throttles may be leftover. See kafops "
 			"throttles.");
+	if (all.has_unknown_run)
+		batch_warn(job, TEXT_UNKNOWN_RUN);
 	throttles_fini(&all);
 	batch_warn_ignored_runs(job);
 	int status = batch_change(job);

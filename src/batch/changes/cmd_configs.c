@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops configs: lists the settings of topics, changes them with a forecast, or undoes that. */
 #include "app/exit.h"
+#include "batch/change.h"
 #include "batch/groups.h"
-#include "change.h"
 #include "core/change/alter_configs.h"
 #include "core/removal/removal.h"
 
@@ -35,7 +35,7 @@ static void list_topic(struct batch_job *job, const struct topic *tp)
 		job->is_undecided = true;
 	}
 	for (size_t i = 0; dt && i < dt->n; i++)
-		if (job->opt->all_settings || dt->v[i].source == CONFIG_OF_TOPIC)
+		if (job->opt->all || dt->v[i].source == CONFIG_OF_TOPIC)
 			batch_add(job, (struct item){ .tp = tp, .of = &dt->v[i] });
 }
 
@@ -84,7 +84,7 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 	arena_free(&ar);
 	if (!is_valid)
 		return false;
-	if (opt->all_settings)
+	if (opt->all)
 		return err_set(err, ERR_USAGE,
 			"--all only lists settings, so it doesn't work with a change");
 	if (opt->value[OPT_UNDO] && edits.n > 0)
@@ -123,33 +123,6 @@ static void draft(struct batch_change *bc)
 	batch_warn_unmatched(job);
 }
 
-static void push_findings(
-	json_t *list, const struct findings *fs, enum severity sv, const char *name)
-{
-	size_t n;
-	const struct finding *v = findings_about(fs, sv, name, &n);
-
-	for (size_t i = 0; i < n; i++) {
-		json_t *one = json_object();
-
-		json_put(one, "severity", json_text(severity_name(sv)));
-		json_put(one, "kind", json_text(v[i].kind));
-		json_put(one, "text", json_text(v[i].text));
-		json_push(list, one);
-	}
-}
-
-static json_t *findings_of(const struct findings *fs, const struct command_item *it)
-{
-	json_t *list = json_array();
-
-	for (int sv = SEVERITY_ERROR; !it->reason && sv >= SEVERITY_INFO; sv--) {
-		push_findings(list, fs, (enum severity)sv, NULL);
-		push_findings(list, fs, (enum severity)sv, it->name);
-	}
-	return list;
-}
-
 static json_t *readers_of(const struct removal *removal)
 {
 	json_t *list = json_array();
@@ -181,7 +154,7 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	json_put(
 		out, "bytes_removed", batch_count(is_known && removal->bytes >= 0, removal->bytes));
 	json_put(out, "unread_by", groups);
-	json_put(out, "findings", findings_of(&bc->op->change->findings, it));
+	json_put(out, "findings", batch_change_findings(bc, it));
 	json_put(out, "readers", readers_of(removal));
 	return true;
 }

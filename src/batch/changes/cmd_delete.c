@@ -6,8 +6,8 @@
 
 #include "app/audit.h"
 #include "base/mem.h"
+#include "batch/change.h"
 #include "batch/groups.h"
-#include "change.h"
 #include "core/deletion/deletion.h"
 #include "core/pattern/pattern.h"
 #include "core/select/choice.h"
@@ -102,16 +102,6 @@ static void note_limits(struct batch_change *bc)
 			batch_note(bc->job, "%s", fs->v[i].text);
 }
 
-static json_t *finding_of(const char *severity, const char *kind, const char *text)
-{
-	json_t *v = json_object();
-
-	json_put(v, "severity", json_text(severity));
-	json_put(v, "kind", json_text(kind));
-	json_put(v, "text", json_text(text));
-	return v;
-}
-
 /* The deletion of the item's topic, not that of another topic with its name. */
 static const struct deletion *deletion_of(
 	const struct batch_change *bc, const struct command_item *it)
@@ -182,10 +172,10 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	json_t *list = json_array();
 
 	if (it->state == ITEM_NOT_NEEDED)
-		json_push(list, finding_of("info", "already-queued", it->text));
+		json_push(list, batch_finding("info", "already-queued", it->text));
 	else if (!is_in)
 		json_push(list,
-			finding_of("error",
+			batch_finding("error",
 				str_same(it->reason, choice_why_word(CHOICE_UNREAD)) ? "unread"
 										     : it->reason,
 				it->text));
@@ -197,8 +187,8 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 				      : is_limit(fi) ||
 					(fi->severity == SEVERITY_INFO &&
 						appraisal_text_covers(ap, fi)))
-			json_push(
-				list, finding_of(severity_name(fi->severity), fi->kind, fi->text));
+			json_push(list,
+				batch_finding(severity_name(fi->severity), fi->kind, fi->text));
 	}
 	json_put(out, "way", json_text("api"));
 	json_put(out, "partitions", batch_count(is_in, it->n_partitions));
@@ -474,6 +464,9 @@ static void conclude(struct batch_change *bc)
 {
 	if (bc->job->opt->wait && !bc->is_refused)
 		bc->is_in_progress = follow(bc);
+	if (change_leftover_groups(bc->op->change))
+		batch_note(bc->job, "%s To delete one: kafops delete%s --group NAME",
+			change_leftover_groups(bc->op->change), batch_connection(bc->job));
 }
 
 static const struct batch_change_form form = { &command_delete_topics, "would-delete", "requested",

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/typed.h"
-#include "change.h"
+#include "batch/change.h"
 #include "core/change/rescue.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/tool_command.h"

@@ -7,7 +7,7 @@
 #include "base/secret.h"
 #include "base/strset.h"
 #include "base/typed.h"
-#include "change.h"
+#include "batch/change.h"
 #include "core/change/reset_offsets.h"
 #include "core/groups/next.h"
 #include "core/reset/csv.h"
@@ -82,19 +82,6 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 
 /* ---- input ---- */
 
-static bool read_partitions(const char *text, struct ids *out, struct err *err)
-{
-	for (size_t n; text; text = text[n] ? text + n + 1 : NULL) {
-		int32_t partition = typed_number(text, n = strcspn(text, ","));
-
-		if (partition < 0)
-			return err_set(
-				err, ERR_USAGE, "--partition needs numbers, such as 3 or 0,4");
-		ids_add(out, partition);
-	}
-	return true;
-}
-
 static bool read_file(const struct options *opt, struct reset_request *rq, struct err *err)
 {
 	struct secret text = { 0 };
@@ -137,7 +124,7 @@ static bool prepare(struct batch_job *job, struct err *err)
 
 	rq->ar = arena_new(0);
 	rq->reset = reset_of(job->opt);
-	return read_partitions(job->opt->partitions, &rq->partitions, err) &&
+	return batch_read_partitions(job->opt->partitions, &rq->partitions, err) &&
 		(!job->opt->reset_file || read_file(job->opt, rq, err));
 }
 
@@ -400,31 +387,51 @@ static bool refuses_empty(struct batch_job *job, const struct command *cm)
 	return cm->n_items == 0 && (ob.kind || found->n < named->n);
 }
 
-/* The journal names the group and the topics of an undo. */
-static bool choose_undone(struct batch_change *bc)
+static const struct command_item *item_at(const struct command *cm, size_t at)
+{
+	return at < cm->n_items ? &cm->items[at] : &cm->left_out[at - cm->n_items];
+}
+
+/* One deletion in the console can have several groups, but a reset has only one. */
+static bool draft_undo(struct batch_change *bc)
 {
 	struct batch_job *job = bc->job;
-	struct reset_request *rq = job->reset;
 
 	batch_change_draft(bc);
 	if (!bc->cm)
 		return false;
-	const struct command *cm = bc->cm;
-	const struct command_item *first = cm->n_items > 0 ? cm->items : cm->left_out;
-	const char **names = arena_alloc(rq->ar, (cm->n_items + cm->n_left_out) * sizeof(*names));
+	const char *first = item_at(bc->cm, 0)->consumer_group;
+	size_t n_all = bc->cm->n_items + bc->cm->n_left_out;
 
-	for (size_t i = 0; i < cm->n_items; i++)
-		names[i] = cm->items[i].topic;
-	for (size_t i = 0; i < cm->n_left_out; i++)
-		names[cm->n_items + i] = cm->left_out[i].topic;
-	strset_fill(&rq->topics, names, cm->n_items + cm->n_left_out);
+	command_keep_group(bc->cm, job->opt->group ? job->opt->group : first);
+	size_t n_kept = bc->cm->n_items + bc->cm->n_left_out;
+
+	if (n_kept == 0)
+		batch_fail(
+			job, arena_printf(job->ar, "that change was for another group: %s", first));
+	else if (n_kept < n_all && !job->opt->group)
+		batch_fail(job, "that change has deleted several groups. Add --group NAME");
+	return !job->has_failed;
+}
+
+/* The journal names the group and the topics of an undo. */
+static bool choose_undone(struct batch_change *bc)
+{
+	struct reset_request *rq = bc->job->reset;
+
+	if (!draft_undo(bc))
+		return false;
+	const struct command *cm = bc->cm;
+	const struct command_item *first = item_at(cm, 0);
+	size_t n = cm->n_items + cm->n_left_out;
+	const char **names = arena_alloc(rq->ar, n * sizeof(*names));
+
+	for (size_t i = 0; i < n; i++)
+		names[i] = item_at(cm, i)->topic;
+	strset_fill(&rq->topics, names, n);
 	rq->reset.group = arena_strdup(rq->ar, first->consumer_group);
 	rq->reset.allows_new_group = !first->before;
-	if (!job->opt->group || str_same(rq->reset.group, job->opt->group))
-		return true;
-	batch_fail(job,
-		arena_printf(job->ar, "that change was for another group: %s", rq->reset.group));
-	return false;
+	return true;
 }
 
 /* The first round only finds the topics, so it needs no target. */
@@ -455,11 +462,9 @@ static enum select_result select_items(struct batch_change *bc)
 
 	if (!job->reset->has_topics)
 		return select_topics(bc);
-	if (job->opt->value[OPT_UNDO])
-		batch_change_draft(bc);
-	else
+	if (!job->opt->value[OPT_UNDO])
 		add_items(bc, &job->reset->topics);
-	if (!bc->cm)
+	else if (!draft_undo(bc))
 		return SELECT_FAILED;
 	job->is_refused = refuses_empty(job, bc->cm);
 	return SELECT_DONE;

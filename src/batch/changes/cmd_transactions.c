@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops transactions: lists the open transactions, or aborts one that is hanging. */
 #include "base/typed.h"
+#include "batch/change.h"
 #include "batch/groups.h"
-#include "change.h"
 #include "core/change/abort_transaction.h"
 
 #define FIELDS \

@@ -190,7 +190,7 @@ static void run(struct batch_job *job)
 		const struct compared_setting *setting = cmp.rows[i].setting;
 		bool is_notable = setting->is_set || setting->difference == DIFFERENCE_FOUND;
 
-		if (is_notable || job->opt->all_settings)
+		if (is_notable || job->opt->all)
 			add_items(job, &cmp.rows[i]);
 	}
 	warn_gaps(job, &cmp);

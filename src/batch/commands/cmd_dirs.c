@@ -9,6 +9,7 @@
 #include "batch/rates.h"
 #include "batch/reported.h"
 #include "core/cluster/disks.h"
+#include "view/brokers/comparison_text.h"
 #include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
 
@@ -163,16 +164,43 @@ static void warn_offline(struct batch_job *job, const struct broker *br, const s
 				disk_dir_is_offline(&ds->dirs[i]) ? "offline" : "not readable");
 }
 
+static bool check_usage(const struct batch_job *job, struct err *err)
+{
+	struct ids named = { 0 };
+	bool is_valid = !job->opt->brokers || comparison_parse_brokers(job->opt->brokers, &named);
+
+	ids_fini(&named);
+	return is_valid || err_set(err, ERR_USAGE, "--broker needs broker ids, such as 3 or 3,4");
+}
+
+/* Those of --broker. None: all. */
+static struct ids named_brokers(struct batch_job *job)
+{
+	struct ids named = { 0 };
+
+	if (job->opt->brokers)
+		comparison_parse_brokers(job->opt->brokers, &named);
+	for (size_t i = 0; i < named.n; i++)
+		if (!cluster_broker_find(job->cl, named.v[i]))
+			batch_fail(job,
+				arena_printf(job->ar, "the cluster has no broker %d", named.v[i]));
+	return named;
+}
+
 static void run(struct batch_job *job)
 {
 	batch_measure(job, job->opt->with_replicas ? replica_rate_columns : rate_columns);
 	bool was_asked = batch_brokers_were_asked(job);
 	size_t n_unlisted = unlisted_total(job->cl);
 	struct founds fs = { NULL, 0, 0 };
+	struct ids named = named_brokers(job);
 
 	batch_warn_data_loss(job);
 	for (size_t i = 0; i < job->cl->n_brokers; i++) {
 		const struct broker *br = job->cl->brokers[i];
+
+		if (named.n > 0 && !ids_has(named.v, named.n, br->id))
+			continue;
 		const struct disks *ds = broker_current_disks(job->cl, br);
 		const char *why = ds ? NULL : batch_disks_why(job, br);
 
@@ -190,6 +218,7 @@ static void run(struct batch_job *job)
 		else if (ds != NULL && job->opt->with_replicas)
 			warn_offline(job, br, ds);
 	}
+	ids_fini(&named);
 	put_replicas(job, &fs);
 	batch_match_topics(job); /* a topic without a replica anywhere is no error */
 	if (n_unlisted > 0)
@@ -214,5 +243,6 @@ const struct batch_command cmd_dirs = {
 	.detail_asks = ASK_DISKS,
 	.needs_brokers = true,
 	.no_states = true,
+	.check_usage = check_usage,
 	.run = run,
 };

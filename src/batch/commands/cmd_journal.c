@@ -62,7 +62,7 @@ static void warn_unknown(struct batch_job *job, const struct record *re, size_t 
 
 	if (n > 0 && is_wanted(job, re))
 		batch_warn(job, "%s %s: outcome unknown for %zu of %zu %ss. Check %s (kafops %s)", re->command != NULL ? re->command : "?",
-			   record_id_text(text, re->id), n, re->n_items, ops->noun,
+			   record_id_text(text, re->id), n, record_count(re, RECORD_ANY_OUTCOME), ops->noun,
 			   record_queues_topics(re) ? "whether they still exist or are queued for deletion" : ops->effect == EFFECT_DELETES ? "whether they still exist" : "the current state",
 			   ops->effect == EFFECT_DELETES ? "topics" : ops->view);
 }

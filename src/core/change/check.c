@@ -19,7 +19,8 @@ struct finding *check_say(
 	va_list ap;
 
 	*fi = (struct finding){ .severity = sv, .kind = kind, .item = ck->item };
-	fi->topic = ck->item != NULL ? ck->item->name : NULL;
+	if (ck->item != NULL)
+		fi->topic = ck->names_topics ? ck->item->topic : ck->item->name;
 	va_start(ap, fmt);
 	fi->text = arena_vprintf(fs->text, fmt, ap);
 	va_end(ap);

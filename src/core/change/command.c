@@ -108,14 +108,46 @@ const struct command_item *command_item_find(
 		: NULL;
 }
 
+static size_t keep_partitions(struct command_item *items, size_t n, const struct ids *partitions)
+{
+	size_t n_kept = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (items[i].partition == PARTITION_NONE ||
+			ids_has(partitions->v, partitions->n, items[i].partition))
+			items[n_kept++] = items[i];
+	return n_kept;
+}
+
 void command_keep_partitions(struct command *cm, const struct ids *partitions)
 {
-	size_t n = 0;
+	cm->n_items = keep_partitions(cm->items, cm->n_items, partitions);
+	cm->n_left_out = keep_partitions(cm->left_out, cm->n_left_out, partitions);
+}
 
+static size_t keep_group(struct command_item *items, size_t n, const char *group)
+{
+	size_t n_kept = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (str_same(items[i].consumer_group, group))
+			items[n_kept++] = items[i];
+	return n_kept;
+}
+
+void command_keep_group(struct command *cm, const char *group)
+{
+	cm->n_items = keep_group(cm->items, cm->n_items, group);
+	cm->n_left_out = keep_group(cm->left_out, cm->n_left_out, group);
+}
+
+void command_address(struct command *cm, const struct cluster *cl)
+{
+	if (!cm->ops->receiver)
+		return;
 	for (size_t i = 0; i < cm->n_items; i++)
-		if (ids_has(partitions->v, partitions->n, cm->items[i].partition))
-			cm->items[n++] = cm->items[i];
-	cm->n_items = n;
+		cm->items[i].broker = cl ? cm->ops->receiver(&cm->items[i], cl) : BROKER_NONE;
+	command_set_aside(cm);
 }
 
 bool command_has_topic(const struct command *cm, const char *topic)

@@ -48,13 +48,13 @@ struct finding obstacle_of_topic(const struct command *cm, const struct command_
 	return obstacle_of_deletion(cm->ops->effect, command_item_topic(it, fa->cl));
 }
 
-/* A deletion has its own rules for each state of a topic: core/deletion/rules.md. */
+/* A deletion has its own rules for each state of a topic, and a cut has its `obstacle`. */
 static struct finding blocker_of(
 	const struct command *cm, const struct command_item *it, const struct cluster *cl)
 {
 	enum topic_effect effect = cm->ops->effect;
 
-	if (effect == EFFECT_NONE || effect == EFFECT_DELETES)
+	if (effect == EFFECT_NONE || effect == EFFECT_DELETES || effect == EFFECT_CUTS_LOGS)
 		return NO_OBSTACLE;
 	struct finding ob = obstacle_of_deletion(effect, command_item_topic(it, cl));
 
@@ -99,6 +99,18 @@ static void guard_edits(struct check *ck)
 		check_unseen_groups(ck);
 }
 
+static void guard_cuts(struct check *ck)
+{
+	for (size_t i = 0; i < ck->cm->n_items; i++) {
+		ck->item = &ck->cm->items[i];
+		if (item_begins_topic(ck->cm, i))
+			check_reader_losses(ck);
+	}
+	ck->item = NULL;
+	if (ck->cm->n_items > 0)
+		check_unseen_groups(ck);
+}
+
 static bool guard_new_partitions(struct check *ck, const struct command_item *first)
 {
 	if (!check_state(ck, first))
@@ -118,9 +130,13 @@ bool check_guards(struct check *ck)
 {
 	const struct command *cm = ck->cm;
 
+	ck->names_topics = cm->ops->effect == EFFECT_CUTS_LOGS;
 	check_protection(ck);
 	if (cm->ops->effect != EFFECT_NONE)
 		check_program_state(ck);
+	if (cm->ops->effect == EFFECT_CUTS_LOGS)
+		guard_cuts(ck);
+	ck->names_topics = false;
 	if (cm->ops->effect == EFFECT_DELETES)
 		check_owners(ck, OWNED_DELETIONS);
 	if (cm->ops->effect == EFFECT_EDITS_CONFIG) {

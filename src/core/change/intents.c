@@ -55,7 +55,8 @@ size_t record_count(const struct record *re, int outcome)
 	size_t n = 0;
 
 	for (size_t i = 0; i < re->n_items; i++)
-		n += re->items[i].outcome == outcome;
+		if (!record_item_is_offset(re, &re->items[i]))
+			n += outcome == RECORD_ANY_OUTCOME || re->items[i].outcome == outcome;
 	return n;
 }
 

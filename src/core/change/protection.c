@@ -102,7 +102,7 @@ void check_protection(struct check *ck)
 		if (!ob.kind && !can_harm(cm, it))
 			continue;
 		reported = tp;
-		ck->item = it->partition == PARTITION_NONE ? it : NULL;
+		ck->item = it->partition == PARTITION_NONE || ck->names_topics ? it : NULL;
 		if (ob.kind)
 			check_error(ck, ob.kind, "%s", ob.text);
 		else

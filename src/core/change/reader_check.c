@@ -97,8 +97,16 @@ static void advise_after_removal(struct check *ck, const struct reader_loss *los
 	ck->out.resets.when =
 		"To miss only the deleted records, wait until Kafka has deleted them. "
 		"Then move the stopped groups back into the log, before they start:";
+	if (ck->item->removal->is_immediate)
+		ck->out.resets.when = "After the deletion, move the stopped groups back into the "
+				      "log, before they start:";
 	if (loss->outside.n > 0)
 		advise(ck, &reset);
+	if (ck->item->removal->is_immediate && loss->passed.n > 0) {
+		reset.partitions = loss->passed;
+		advise(ck, &reset);
+		return;
+	}
 	reset.target = "--shift-by 0";
 	if (loss->passed.n > SINGLE_RESETS_MAX) {
 		reset.partitions = loss->passed;

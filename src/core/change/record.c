@@ -218,6 +218,11 @@ const struct command_ops *record_ops(const struct record *re)
 	return ops != NULL ? ops : &other;
 }
 
+bool record_item_is_offset(const struct record *re, const struct record_item *it)
+{
+	return it->consumer_group != NULL && it->partition >= 0 && record_ops(re)->journals_offsets;
+}
+
 bool record_queues_topics(const struct record *re)
 {
 	return record_ops(re)->effect == EFFECT_DELETES && !str_same(re->cluster_mode, "kraft");

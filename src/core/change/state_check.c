@@ -191,7 +191,7 @@ void check_program_state(struct check *ck)
 		struct state_owner owner = state_owner_of(ck->cl, tp, sc.ar);
 
 		checked = tp;
-		ck->item = it->partition == PARTITION_NONE ? it : NULL;
+		ck->item = it->partition == PARTITION_NONE || ck->names_topics ? it : NULL;
 		if (owner.name)
 			warn_of_owner(&sc, it, &owner);
 		else

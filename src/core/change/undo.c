@@ -65,7 +65,9 @@ static bool add_change(
 		if (record_ops(re)->inverse != cm->ops || !it->has_key)
 			return err_set(err, ERR_REFUSED, "%s can't undo a change of %s.",
 				cm->ops->name, re->command ? re->command : "an unknown command");
-		if (joined_may_be_done(re, it))
+		bool is_group = record_ops(re)->journals_offsets && !record_item_is_offset(re, it);
+
+		if (joined_may_be_done(re, it) && !is_group)
 			add_inverse(cm, cl, it);
 	}
 	return true;
@@ -83,6 +85,10 @@ struct command *command_undo(const struct command_ops *inverse, const struct rec
 	cm->undone = id;
 	if (change && (change->phase == RECORD_INTENT || change->phase == RECORD_OUTCOME))
 		is_ok = add_change(cm, cl, change, err);
+	if (is_ok && change && cm->n_items + cm->n_left_out == 0 &&
+		record_ops(change)->journals_offsets)
+		is_ok = err_set(
+			err, ERR_NOT_FOUND, "That change has deleted no group with offsets.");
 	joined_fini(&all);
 	if (is_ok && cm->n_items + cm->n_left_out == 0)
 		is_ok = err_set(err, ERR_NOT_FOUND,

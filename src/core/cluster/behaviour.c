@@ -197,6 +197,11 @@ bool broker_keeps_offsets(const struct broker *br)
 	return br && (br->link.keeps_offsets || broker_lacks_move_api(br));
 }
 
+bool broker_keeps_bare_groups(const struct broker *br)
+{
+	return is_at_least(br, KAFKA_VERSION(4, 0)) == KNOW_PRESENT;
+}
+
 enum know broker_obeys_default_rate(const struct broker *br)
 {
 	return is_at_least(br, KAFKA_VERSION(3, 9));

@@ -11,19 +11,15 @@
 #include "base/str.h"
 #include "core/configs/configs.h"
 #include "core/configs/retention.h"
-#include "core/groups/next.h"
-#include "core/groups/readers.h"
 #include "core/rates/rates.h"
 #include "core/removal/removal.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/step.h"
+#include "removal_parts.h"
 
 enum {
-	SENDING_MS = 5000,     /* from the forecast until the brokers have the change */
-	RECENT_MS = 60000,     /* of writes, which give the producers' rate */
-	COMMITTING_MS = 15000, /* three times the default auto.commit.interval.ms */
-	SKEW_MS = 60000,       /* a record that is further ahead is dated in the future */
-	OPEN_MS = 3600000      /* a segment that Kafka closes sooner is worth no advice */
+	SENDING_MS = 5000, /* from the forecast until the brokers have the change */
+	OPEN_MS = 3600000  /* a segment that Kafka closes sooner is worth no advice */
 };
 
 /* The limits that count after the edits. */
@@ -200,7 +196,7 @@ static bool goes_by_time(const struct cluster *cl, const struct removal_rule *ru
 /* A record from this time on is dated in the future, and still too new at the next check. */
 static int64_t future_of(const struct cluster *cl, const struct removal_rule *rule)
 {
-	return larger(cutoff_of(cl, rule), cl->traffic->begun.ms) + SKEW_MS;
+	return larger(cutoff_of(cl, rule), cl->traffic->begun.ms) + CLOCK_SKEW_MS;
 }
 
 static bool removes_new_records(const struct cluster *cl, const struct removal_rule *rule)
@@ -229,8 +225,8 @@ void query_removal(struct next_step *ns, const struct need *need)
 			if (is_by_time && cutoff < now)
 				query_log(ns, tp, tp->parts[i].id, TRAFFIC_BY_TIME, cutoff);
 			if (needs_rate)
-				query_log(
-					ns, tp, tp->parts[i].id, TRAFFIC_BY_TIME, now - RECENT_MS);
+				query_log(ns, tp, tp->parts[i].id, TRAFFIC_BY_TIME,
+					now - RECENT_WRITES_MS);
 		}
 	}
 }
@@ -293,7 +289,7 @@ static int64_t most_written(const struct traffic *tr, const struct partition_log
 
 	for (const struct time_probe *probe = log->probes;
 		probe && probe < log->probes + log->n_probes; probe++) {
-		if (probe->asked != tr->begun.ms - RECENT_MS || probe->offset < 0 ||
+		if (probe->asked != tr->begun.ms - RECENT_WRITES_MS || probe->offset < 0 ||
 			probe->timestamp > tr->seen.ms)
 			continue;
 		double recent = (double)(log->range.end - probe->offset) /
@@ -488,117 +484,6 @@ static bool is_part_of_segment(const struct cluster *cl, const struct removal_ru
 		per_record * (double)n_removed < (double)rule->present.segment_bytes;
 }
 
-/* ---- readers ---- */
-
-/* A consumer commits only every few seconds, so it has a lag even if it reads each record at once.
- */
-static bool has_passed_recent_end(const struct traffic *tr, const struct group_partition *pa)
-{
-	for (size_t i = 0; i < pa->log->n_samples; i++) {
-		const struct offset_sample *sample = &pa->log->samples[i];
-
-		if (tr->seen.ms - sample->at.ms <= COMMITTING_MS && pa->position >= sample->offset)
-			return true;
-	}
-	return false;
-}
-
-static bool lacks_only_new_records(const struct traffic *tr, const struct group_partition *pa)
-{
-	int64_t first_new = log_offset_at(pa->log, (wall_ms){ tr->begun.ms - RECENT_MS });
-
-	return pa->member != NO_MEMBER && first_new >= 0 && pa->position >= first_new;
-}
-
-/* Aborted records count, because Java's default isolation.level delivers them. */
-static void add_loss(struct reader_loss *loss, const struct traffic *tr,
-	const struct group_partition *pa, int64_t kept_from, bool can_skip)
-{
-	struct log_range range = pa->log->range;
-	struct log_range left = { kept_from, -1, larger(range.end, kept_from) };
-	struct next_read now = group_next_read(pa, READ_UNCOMMITTED);
-	struct next_read then = next_read_of(pa->position, left, NULL, READ_UNCOMMITTED);
-	bool has_read_all = now.kind == NEXT_NOTHING || has_passed_recent_end(tr, pa);
-	bool keeps_up = has_read_all && pa->member != NO_MEMBER;
-
-	if (kept_from <= range.start || then.place == COMMIT_INSIDE || keeps_up)
-		return;
-	int64_t lost = larger(kept_from - now.offset, 0);
-	int64_t missed = can_skip ? larger(left.end - now.offset, 0) : lost;
-
-	loss->has_unread |= now.kind != NEXT_NOTHING && missed > 0;
-	loss->may_keep_up &= lacks_only_new_records(tr, pa);
-	loss->lost = disk_bytes_plus(loss->lost, lost);
-	loss->missed = disk_bytes_plus(loss->missed, missed);
-	if (can_skip)
-		ids_push(now.place == COMMIT_INSIDE ? &loss->passed : &loss->outside,
-			pa->log->partition);
-}
-
-static void move_to_arena(struct ids *ids, struct arena *ar)
-{
-	struct ids own = *ids;
-	size_t size = own.n * sizeof(*own.v);
-
-	if (size > 0)
-		ids->v = memcpy(arena_alloc(ar, size), own.v, size);
-	ids_fini(&own);
-}
-
-/* `kept_from` has, for each partition of the topic, the first offset that certainly stays. */
-static struct reader_loss loss_of(const struct traffic *tr, const struct consumer_group *gr,
-	const struct topic *tp, const int64_t *kept_from, bool moves_start, struct arena *ar)
-{
-	struct reader_loss loss = { .group = arena_strdup(ar, gr->name),
-		.has_members = gr->n_members > 0,
-		.may_keep_up = true };
-	/* The broker moves a share group to the start of the log. */
-	bool can_skip = moves_start && gr->type != GROUP_SHARE;
-	const struct group_partition *pa;
-
-	for (size_t at = 0;
-		(pa = group_next(gr, (struct topic_filter){ .name = tp->name }, &at));) {
-		const struct partition *pt = topic_partition_find(tp, pa->log->partition);
-
-		if (pt)
-			add_loss(&loss, tr, pa, kept_from[pt - tp->parts], can_skip);
-	}
-	move_to_arena(&loss.passed, ar);
-	move_to_arena(&loss.outside, ar);
-	return loss;
-}
-
-static int loss_cmp(const void *a, const void *b)
-{
-	const struct reader_loss *x = a, *y = b;
-
-	if (x->lost != y->lost)
-		return x->lost > y->lost ? -1 : 1;
-	if (x->missed != y->missed)
-		return x->missed > y->missed ? -1 : 1;
-	return strcmp(x->group, y->group);
-}
-
-static void add_readers(struct removal *out, const struct traffic *tr,
-	const struct topic_reader *readers, const struct topic *tp, const int64_t *kept_from,
-	bool moves_start, struct arena *ar)
-{
-	size_t n = 0;
-
-	for (const struct topic_reader *reader = readers; reader; reader = reader->next)
-		n++;
-	out->readers = arena_alloc(ar, (n + 1) * sizeof(*out->readers));
-	for (const struct topic_reader *reader = readers; reader; reader = reader->next) {
-		struct reader_loss loss =
-			loss_of(tr, reader->group, tp, kept_from, moves_start, ar);
-
-		if (loss.missed > 0 || loss.passed.n > 0)
-			out->readers[out->n_affected++] = loss;
-		out->n_readers += loss.missed > 0;
-	}
-	qsort(out->readers, out->n_affected, sizeof(*out->readers), loss_cmp);
-}
-
 /* ---- the topic ---- */
 
 struct removal removal_of(const struct cluster *cl, struct config_edits edits,
@@ -634,7 +519,9 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits,
 		add_blockers(&out, cl, &rule, pt, log);
 		out.n_partial += is_part_of_segment(cl, &rule, pt, log, cut.likely);
 	}
-	add_readers(&out, cl->traffic, readers, tp, kept_from, rule.moves_start, ar);
+	struct kept_records kept = { .tp = tp, .from = kept_from, .moves_start = rule.moves_start };
+
+	removal_add_readers(&out, cl->traffic, readers, &kept, ar);
 	mem_free(&kept_from);
 	return out;
 }

@@ -142,6 +142,16 @@ static void query_topics(struct next_step *ns, const struct need *need)
 	}
 }
 
+static void query_stable_ends(struct next_step *ns, const struct need *need)
+{
+	for (size_t i = 0; i < need->n_topics; i++) {
+		const struct topic *tp = cluster_topic_find(ns->cl, need->topics[i]);
+
+		for (size_t k = 0; tp && k < tp->n_parts; k++)
+			query_log(ns, tp, tp->parts[k].id, TRAFFIC_STABLE_ENDS, 0);
+	}
+}
+
 /* The start of a log shows whether retention has begun to delete. */
 static void add_growing(struct next_step *ns, const struct disks *ds)
 {
@@ -375,6 +385,7 @@ static void query_stage(struct next_step *ns, struct traffic_round *round, int s
 		choose_searches(ns, round);
 		serve(ns, NEEDS_OF_GROUPS, query_reset);
 		serve(ns, NEED_FORECAST, query_first_records);
+		serve(ns, NEED_STABLE_ENDS, query_stable_ends);
 		if (dates_logs(ns->needs))
 			query_dates(ns);
 	}

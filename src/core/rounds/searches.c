@@ -106,6 +106,17 @@ struct record_candidates {
 	size_t n, cap;
 };
 
+static bool is_at_risk(
+	const struct next_step *ns, const struct need *need, const struct group_partition *pa)
+{
+	const char *topic = pa->log->topic;
+	size_t at = lower_bound(i, need->n_topics, strcmp(need->topics[i], topic) < 0);
+
+	if (at < need->n_topics && strcmp(need->topics[at], topic) == 0)
+		return pa->log->incoming.end - start_of(pa) <= SMALL_LAG;
+	return removal_may_reach(ns, need->edits, pa);
+}
+
 static bool needs_record(const struct next_step *ns, const struct consumer_group *gr,
 	const struct group_partition *pa)
 {
@@ -114,7 +125,7 @@ static bool needs_record(const struct next_step *ns, const struct consumer_group
 	for (size_t at = 0; (need = need_next(ns->needs, NEED_NEXT_RECORDS, &at));) {
 		if (!need_has_group(need, gr->name))
 			continue;
-		if (need->edits.n == 0 || removal_may_reach(ns, need->edits, pa))
+		if (!(need->facts & NEED_FORECAST) || is_at_risk(ns, need, pa))
 			return true;
 	}
 	return false;

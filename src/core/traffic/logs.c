@@ -127,6 +127,8 @@ static void take_offset(struct partition_log *log, const struct traffic_answer *
 		log->incoming.end = offset;
 	} else if (an->kind == TRAFFIC_LEADER_ENDS) {
 		log->incoming_leader_end = offset;
+	} else if (log->incoming.end >= 0 && offset > log->incoming.end) {
+		log->incoming.stable = log->incoming.end; /* that end was read earlier */
 	} else {
 		log->incoming.stable = offset;
 	}

@@ -103,12 +103,13 @@ static const struct wire_result **sort_results(const struct wire_results *result
 	return sorted;
 }
 
-static const struct wire_result *find_result(
+static const struct wire_result *find_result(const struct wire_change *codec,
 	const struct wire_result **sorted, size_t n, const struct command_item *it)
 {
-	size_t at = lower_bound(i, n, compare_to(sorted[i], it->topic, it->partition) < 0);
+	const char *name = codec->answers_by_group ? it->consumer_group : it->topic;
+	size_t at = lower_bound(i, n, compare_to(sorted[i], name, it->partition) < 0);
 
-	if (at == n || strcmp(topic_of(sorted[at]), it->topic) != 0)
+	if (at == n || strcmp(topic_of(sorted[at]), name) != 0)
 		return NULL;
 	return it->partition == PARTITION_NONE || it->partition == sorted[at]->partition
 		? sorted[at]
@@ -129,7 +130,7 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 		const struct wire_result *result =
 			results->error != 0 || (codec->has_one_result && results->n > 0)
 			? &of_all
-			: find_result(sorted, results->n, &rq->items[i]);
+			: find_result(codec, sorted, results->n, &rq->items[i]);
 		struct outcome_item *it = &oc->items[i];
 
 		if (result != NULL) {

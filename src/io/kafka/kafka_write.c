@@ -40,6 +40,8 @@ static const struct wire_change *const codecs[] = {
 	[REQUEST_ELECT_UNCLEAN] = &wire_elect_leaders,
 	[REQUEST_ADD_PARTITIONS] = &wire_add_partitions,
 	[REQUEST_ABORT_TRANSACTION] = &wire_write_markers,
+	[REQUEST_DELETE_RECORDS] = &wire_delete_records,
+	[REQUEST_DELETE_GROUPS] = &wire_delete_groups,
 };
 
 enum { LOGGED_ITEMS_MAX = 100 }; /* of a request; the journal has all */

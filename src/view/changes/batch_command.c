@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/map.h"
+#include "core/change/delete_records.h"
 #include "core/change/record.h"
 #include "core/change/rescue.h"
 #include "core/change/reset_offsets.h"
@@ -265,6 +266,41 @@ static void put_reset(struct shell_writer *wr, const struct command_item *items,
 			reset->isolation == READ_COMMITTED ? "" : "un");
 }
 
+/* Partitions without anything to delete are left out, but were selected. */
+static bool has_all_partitions(const struct command *cm, const struct topic *tp)
+{
+	size_t n = cm->n_items;
+
+	for (size_t i = 0; i < cm->n_left_out; i++)
+		n += str_same(cm->left_out[i].topic, tp->name);
+	return n >= tp->n_parts;
+}
+
+static void put_cuts(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	const struct topic *tp = cluster_topic_find(wr->cl, items->topic);
+	struct cut_target target = items->cut->target;
+	bool is_one_topic = str_same(items->topic, items[n - 1].topic);
+	SCOPED_STRBUF(list);
+
+	put_counted_topics(wr, items, n);
+	for (size_t i = 0; i < n; i++)
+		strbuf_printf(&list, "%s%d", i > 0 ? "," : "", items[i].partition);
+	if (is_one_topic && tp && !has_all_partitions(wr->cg->cm, tp))
+		put_option(wr, "--partition", list.s);
+	if (target.kind == CUT_ALL)
+		put(wr, "--all");
+	else if (target.kind == CUT_OLDER)
+		put(wr, "--older-than %s", UNITS_LIMIT(target.n));
+	else
+		put(wr, "--to-offset %lld", (long long)target.n);
+}
+
+static void put_group(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	put_option(wr, "--group", items->consumer_group);
+}
+
 static void put_undo(struct shell_writer *wr, const struct command_item *items, size_t n)
 {
 	char id[RECORD_ID_MAX];
@@ -288,6 +324,8 @@ static const struct batch_form {
 	const char *remark;
 } forms[] = {
 	{ &command_delete_topics, "delete", put_counted_topics, .expects_cluster = true },
+	{ &command_delete_records, "delete-records", put_cuts, .expects_cluster = true },
+	{ &command_delete_groups, "delete", .put = put_group },
 	{ &command_alter_configs, "configs", put_configs, .expects_cluster = true },
 	{ &command_add_partitions, "add-partitions", .put = put_total },
 	{ &command_unregister_broker, "unregister", .put = put_broker },
@@ -309,6 +347,8 @@ static bool can_join(const struct batch_form *form, const struct command *cm,
 
 	if (cm->is_undo)
 		return true;
+	if (!str_same(first->consumer_group, next->consumer_group))
+		return false;
 	if (form->is_per_topic && !str_same(first->topic, next->topic))
 		return false;
 	return !(sets_offset || sets_same_setting) || str_same(first->after, next->after);

@@ -188,10 +188,13 @@ struct value confirm_table_order(const struct item *it)
 static struct value get_name(const struct item *it)
 {
 	const struct change *cg = vm_of(it->view)->cg;
+	const struct command_item *item = command_item_of(it);
+	const char *marked = cg->findings.words.part.marked;
 
-	if (cg->step == CHANGE_CONFIRMING && cg->findings.words.part.marked)
-		return value_text(cg->findings.words.part.marked);
-	return value_text(command_item_of(it)->name);
+	if (cg->step == CHANGE_CONFIRMING && marked)
+		return value_text(
+			item_printf(it, "%s%s", marked, item->name + strlen(item->topic)));
+	return value_text(item->name);
 }
 
 static struct value get_partitions(const struct item *it)

@@ -82,7 +82,7 @@ static void count_outcomes(struct journal_row *row, const struct record *re)
 	row->outcomes |= re->phase == RECORD_REFUSED ? HAS_REFUSED : 0;
 	for (size_t i = 0; i < re->n_items; i++) {
 		if (re->phase == RECORD_REFUSED || re->phase == RECORD_NOTE ||
-			re->items[i].is_closed)
+			re->items[i].is_closed || record_item_is_offset(re, &re->items[i]))
 			continue;
 		row->done += re->items[i].outcome == OUTCOME_DONE;
 		row->refused += re->items[i].outcome == OUTCOME_REFUSED;

@@ -186,7 +186,7 @@ static void put_left_out(struct confirm_page *cp)
 /* False: the item's row, a line of the appraisal or the question says the same. */
 static bool is_listed(const struct confirm_page *cp, const struct finding *fi)
 {
-	if (str_same(fi->kind, "deselected"))
+	if (str_same(fi->kind, "deselected") || str_same(fi->kind, GROUPS_WITHOUT_TOPICS))
 		return false;
 	if (str_same(fi->kind, "many-topics"))
 		return cp->cg->step == CHANGE_CHECKED && cp->cg->read_only == NULL;

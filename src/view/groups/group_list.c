@@ -264,6 +264,12 @@ static void describe(struct view *view)
 		view_empty(view, "The cluster has no consumer groups.");
 }
 
+static bool place_of(const struct item *it, struct row_place *place)
+{
+	*place = (struct row_place){ .topic = "", .partition = -1, .broker = BROKER_NONE };
+	return true;
+}
+
 static void copy(const struct view *view, const char *key, struct strbuf *out)
 {
 	strbuf_put(out, key + strlen(GROUP_KEY));
@@ -309,6 +315,7 @@ const struct view_type group_list = {
 	.count = count,
 	.load = load,
 	.key = key_of,
+	.place = place_of,
 	.order = order,
 	.order_text = "worst first",
 	.tie_text = "name",

@@ -252,7 +252,7 @@ static void add_change(struct incident_draft *dr, const struct record *re)
 {
 	struct incident_value *values = arena_alloc(dr->ar, (re->n_items + 1) * sizeof(*values));
 	size_t n_unknown = record_count(re, OUTCOME_UNKNOWN) + record_count(re, RECORD_NO_OUTCOME);
-	size_t n_needless = 0;
+	size_t n_all = record_count(re, RECORD_ANY_OUTCOME), n_needless = 0;
 	bool is_closed = false;
 	SCOPED_STRBUF(text);
 
@@ -263,9 +263,9 @@ static void add_change(struct incident_draft *dr, const struct record *re)
 	}
 	put_effect(&text, dr, re, values);
 	strbuf_putc(&text, '.');
-	put_outcome(&text, "Refused", record_count(re, OUTCOME_REFUSED), re->n_items);
-	put_outcome(&text, "Not needed", n_needless, re->n_items);
-	put_outcome(&text, "Outcome unknown", n_unknown, re->n_items);
+	put_outcome(&text, "Refused", record_count(re, OUTCOME_REFUSED), n_all);
+	put_outcome(&text, "Not needed", n_needless, n_all);
+	put_outcome(&text, "Outcome unknown", n_unknown, n_all);
 	struct incident_line *line = add_line(dr, re, "kafops-change", text.s);
 
 	line->values = values;

@@ -153,8 +153,11 @@ const char *selection_text(const struct view *view, struct arena *ar)
 	if (sum->n_hidden > 0)
 		hidden = arena_printf(
 			ar, ", %s hidden by the filter", UNITS_COUNT((int64_t)sum->n_hidden));
-	return arena_printf(ar, "%s selected%s: %s",
-		str_counted(ar, sum->n, view->type->noun ? view->type->noun : "replica"), hidden,
+	const char *rows = str_counted(ar, sum->n, view->type->noun ? view->type->noun : "replica");
+
+	if (view->type->where & IN_GROUPS) /* a group has no size */
+		return arena_printf(ar, "%s selected%s", rows, hidden);
+	return arena_printf(ar, "%s selected%s: %s", rows, hidden,
 		sum->n_unsized > 0 && sum->bytes == 0
 			? "size unknown"
 			: UNITS_BYTES_SO_FAR(sum->bytes, sum->n_unsized == 0));

@@ -184,12 +184,17 @@ static const char *choose_move(const struct full_dir *fd, const char **options)
 	return size;
 }
 
+static const char *connection_of(const struct full_dir *fd)
+{
+	return fd->runs && fd->runs->options.cluster ? fd->runs->options.cluster : "";
+}
+
 static const char *last_resort(const struct full_dir *fd)
 {
 	const struct disk_dir *dir = fd->dir;
 
 	if (!dir->filler)
-		return "shorten a retention, which deletes records";
+		return "delete records: {delete-records on a topic|run kafops delete-records}";
 	struct retention limits = retention_of(cluster_topic_find(fd->cl, dir->filler), fd->br);
 	bool is_too_late = dir->alarm.left < retention_check_interval(fd->br);
 	/* Retention keeps the segment that producers write to. */
@@ -197,8 +202,10 @@ static const char *last_resort(const struct full_dir *fd)
 
 	if (dir->overdue || limits.compacts || is_too_late || is_one_segment)
 		return arena_printf(fd->ar, "stop the producers of %s", dir->filler);
-	return arena_printf(
-		fd->ar, "shorten the retention of %s, which deletes records", dir->filler);
+	return arena_printf(fd->ar,
+		"delete records of %s: {delete-records on the topic|run kafops "
+		"delete-records%s --topic %s --all}",
+		dir->filler, connection_of(fd), dir->filler);
 }
 
 /* Without the given sizes, a plan could fill another log dir. */
@@ -206,8 +213,7 @@ static const char *cluster_options(const struct full_dir *fd)
 {
 	SCOPED_STRBUF(options);
 
-	if (fd->runs && fd->runs->options.cluster)
-		strbuf_put(&options, fd->runs->options.cluster);
+	strbuf_put(&options, connection_of(fd));
 	for (size_t i = 0; i < fd->cl->n_dir_sizes; i++) {
 		const struct dir_size *size = &fd->cl->dir_sizes[i];
 		SCOPED_STRBUF(value);

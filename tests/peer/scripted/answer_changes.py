@@ -52,6 +52,40 @@ def change_partitions(request, name, patches, details):
         request.log_change(name, *details[:PARTITIONS_LOGGED])
 
 
+def delete_records(request):
+    """The log keeps its size, because Kafka frees the space only at its next retention check."""
+    def answer(topic, number):
+        offset = take(request.body, "q")
+        if fault := request.failure(topic):
+            return pack("qh", -1, fault.fail)
+        if error := refusal_of_cut(request, topic, number, offset):
+            return pack("qh", -1, error)
+        start = max(offset, request.cluster.partition(topic, number).start)
+        patches.setdefault(topic, {})[number] = {"start": start}
+        details.append(f"{topic}-{number}={start}")
+        return pack("qh", start, 0)
+
+    request.begin("delete-records")
+    patches, details = {}, []
+    results = request.for_partitions(answer)
+    change_partitions(request, "start", patches, details)
+    return pack("i", 0) + results
+
+
+def refusal_of_cut(request, topic, number, offset):
+    cluster = request.cluster
+    partition = cluster.partition(topic, number)
+    if not partition:
+        return errors.UNKNOWN_TOPIC_OR_PARTITION
+    if cluster.leader_of(partition) != request.broker:
+        return errors.NOT_LEADER_OR_FOLLOWER
+    if "delete" not in cluster.topics[topic].configs.get("cleanup.policy", "delete"):
+        return errors.POLICY_VIOLATION
+    if offset > partition.end and not partition.is_written:
+        return errors.OFFSET_OUT_OF_RANGE
+    return 0
+
+
 def reassign(request):
     def answer(topic, number):
         target = [take(request.body, "i") for _ in range(take_count(request.body))]

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Answers the reads and the changes of consumer groups. Only ListGroups minds who coordinates a group."""
+"""Answers the reads and the changes of consumer groups.
+
+Only ListGroups and DeleteGroups mind who coordinates a group.
+"""
 import time
 
 from kafka_wire import array, compact_array, compact_text, ids, pack, take, take_text, text
@@ -105,6 +108,27 @@ def remove_offsets(request):
     group = take_text(request.body)
     request.begin("remove-offsets", subjects=[group])
     return pack("hi", 0, 0) + request.for_partitions(answer)
+
+
+def delete(request):
+    names = [take_text(request.body) for _ in range(take(request.body, "i"))]
+    request.begin("delete-groups", *names, subjects=names)
+    results = []
+    for name in names:
+        fault = request.failure(name)
+        error = fault.fail if fault else refusal_of_deletion(request, request.cluster.groups.get(name))
+        if not fault and not error:
+            request.change({"groups": {name: None}})
+        results.append(text(name) + pack("h", error))
+    return pack("i", 0) + array(results)
+
+
+def refusal_of_deletion(request, group):
+    if not group:
+        return errors.GROUP_ID_NOT_FOUND
+    if request.cluster.coordinator_of(group) != request.broker:
+        return errors.NOT_COORDINATOR
+    return errors.NON_EMPTY_GROUP if group.members else 0
 
 
 def set_offset(request, group, topic, number, offset):

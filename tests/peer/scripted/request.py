@@ -26,6 +26,8 @@ REQUESTS = {
     "alter-configs": "IncrementalAlterConfigs",
     "check-configs": "IncrementalAlterConfigs that only validates",
     "delete": "DeleteTopics",
+    "delete-records": "DeleteRecords",
+    "delete-groups": "DeleteGroups",
     "validate": "CreatePartitions",
     "reassign": "AlterPartitionReassignments",
     "elect": "ElectLeaders",

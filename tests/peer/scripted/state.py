@@ -16,7 +16,7 @@ APIS = {"versions": [0, 3], "metadata": [0, 10], "dirs": [0, 1], "configs": [0, 
         "delete": [0, 1], "validate": [0, 0], "reassignments": [0, 0], "reassign": [0, 0], "elect": [0, 1],
         "groups": [0, 2], "members": [0, 2], "commits": [0, 3], "commit": [0, 3], "remove-offsets": [0, 0],
         "offsets": [0, 2], "fetch": [0, 11], "producers": [0, 0], "acls": [0, 2], "abort": [0, 1],
-        "list-transactions": [0, 0], "transactions": [0, 0],
+        "list-transactions": [0, 0], "transactions": [0, 0], "delete-records": [0, 1], "delete-groups": [0, 1],
         "quorum": [0, 1], "cluster": [0, 2], "unregister": [0, 0], "eligible": [0, 0]}
 ACL_OPERATIONS = {"delete": 6, "alter": 7, "describe": 8, "alter-configs": 11}
 KRAFT_APIS = ("quorum", "cluster", "unregister", "eligible")
@@ -44,13 +44,15 @@ class Broker:
     listed: bool = True  # in Metadata
     registered: bool = True  # in DescribeCluster
     fenced: bool = False
-    cordoned: bool = False  # the controller refuses each list of replicas with this broker
+    # The controller refuses each list with this broker. The broker reports it with {apis: {dirs: [0, 5]}}.
+    cordoned: bool = False
     rack: str = None
     address: str = None  # the advertised HOST:PORT (default: where the broker listens)
     leads_to: int = None  # the broker that answers new connections to this broker's port
     # Each has all replicas, as "current" or "future", or a "share" of them.
     log_dirs: dict[str, str] = default({"/d": "current"})
     volume_bytes: int = 2**40  # of each log dir. The broker reports it only with {apis: {dirs: [0, 4]}}
+    failed_dirs: list = default([])  # also only with that version. See Partition.offline
     has_one_volume: bool = False  # all its log dirs share it
     other_bytes: int = 0  # of other files on each volume
     settings: dict[str, Setting] = default({})

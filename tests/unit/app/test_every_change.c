@@ -112,6 +112,7 @@ static int set_up(void **state)
 	be->ops.check = check_nothing;
 	be->ops.words = words;
 	be->ops.route = NULL;
+	be->ops.receiver = NULL;
 	be->ops.fallback = NULL;
 	be->fx = fixture_new();
 	fixture_load(be->fx, fixture_case("fixture-a.zktree"));
@@ -188,7 +189,8 @@ static void the_journal_comes_first(void **state)
 /* Also for a row that has forgotten its effect. */
 static bool must_be_guarded(const struct command_ops *ops)
 {
-	bool deletes = ops->api == REQUEST_DELETE_TOPICS || ops->api == REQUEST_CREATE_MARKER;
+	bool deletes = ops->api == REQUEST_DELETE_TOPICS || ops->api == REQUEST_CREATE_MARKER ||
+		ops->api == REQUEST_DELETE_RECORDS;
 
 	return ops->effect != EFFECT_NONE || deletes || ops->api == REQUEST_ADD_PARTITIONS;
 }

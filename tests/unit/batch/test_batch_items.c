@@ -8,7 +8,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "src/batch/changes/change.h"
+#include "batch/change.h"
 #include "src/batch/changes/cmd_delete.h"
 #include "batch/job.h"
 #include "core/change/command.h"

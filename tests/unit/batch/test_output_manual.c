@@ -77,6 +77,8 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("transactions", cmd_transactions.fields);
 	assert_documented("deletions", cmd_deletions.fields);
 	assert_documented("delete", cmd_delete.fields);
+	assert_documented("delete \\-\\-group", cmd_delete_group.fields);
+	assert_documented("delete\\-records", cmd_delete_records.fields);
 	assert_documented("elect", cmd_elect.fields);
 	assert_documented("unregister", cmd_unregister.fields);
 	assert_documented("status", cmd_status.fields);

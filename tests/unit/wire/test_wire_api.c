@@ -16,19 +16,20 @@
 /* What brokers offer of the APIs we speak: ApiKeys and the schema files of each. */
 static const struct wire_range kafka_1_1[] = {
 	{ 2, 0, 2 }, { 3, 0, 5 }, { 17, 0, 1 }, { 18, 0, 1 }, { 20, 0, 1 }, { 32, 0, 1 }, { 34, 0, 0 }, { 35, 0, 0 }, { 36, 0, 0 }, { 37, 0, 0 },
-	{ 8, 0, 3 }, { 9, 0, 3 }, { 15, 0, 1 }, { 16, 0, 1 }, { 1, 0, 7 }, { 27, 0, 0 }, { 29, 0, 0 },
+	{ 8, 0, 3 }, { 9, 0, 3 }, { 15, 0, 1 }, { 16, 0, 1 }, { 1, 0, 7 }, { 27, 0, 0 }, { 29, 0, 0 }, { 21, 0, 0 }, { 42, 0, 0 },
 };
 static const struct wire_range kafka_2_5[] = {
 	{ 2, 0, 5 }, { 3, 0, 9 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 4 }, { 32, 0, 2 }, { 34, 0, 1 }, { 35, 0, 1 }, { 36, 0, 2 }, { 37, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
-	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 3 }, { 47, 0, 0 }, { 1, 0, 11 }, { 27, 0, 0 }, { 29, 0, 2 },
+	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 3 }, { 47, 0, 0 }, { 1, 0, 11 }, { 27, 0, 0 }, { 29, 0, 2 }, { 21, 0, 1 }, { 42, 0, 2 },
 };
 static const struct wire_range kafka_2_8[] = {
 	{ 2, 0, 6 }, { 3, 0, 11 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 6 }, { 32, 0, 4 }, { 34, 0, 2 }, { 35, 0, 2 }, { 36, 0, 2 }, { 37, 0, 3 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
-	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 4 }, { 47, 0, 0 }, { 1, 0, 12 }, { 27, 0, 1 }, { 29, 0, 2 }, { 61, 0, 0 },
+	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 4 }, { 47, 0, 0 }, { 1, 0, 12 }, { 27, 0, 1 }, { 29, 0, 2 }, { 61, 0, 0 }, { 21, 0, 2 }, { 42, 0, 2 },
 };
 static const struct wire_range kafka_3_9[] = {
 	{ 2, 0, 9 }, { 3, 0, 12 }, { 17, 0, 1 }, { 18, 0, 4 }, { 20, 0, 6 }, { 32, 0, 4 }, { 34, 0, 2 }, { 35, 0, 4 }, { 36, 0, 2 }, { 37, 0, 3 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
 	{ 8, 0, 9 }, { 9, 0, 9 }, { 15, 0, 5 }, { 16, 0, 5 }, { 47, 0, 0 }, { 69, 0, 0 }, { 1, 0, 17 }, { 27, 0, 1 }, { 29, 0, 3 }, { 61, 0, 0 }, { 65, 0, 0 }, { 66, 0, 1 },
+	{ 21, 0, 2 }, { 42, 0, 2 },
 };
 
 static const struct chosen {
@@ -55,6 +56,8 @@ static const struct chosen {
 	{ WIRE_SASL_HANDSHAKE, 1, 1, 1, 1 },
 	{ WIRE_API_VERSIONS, 1, 3, 3, 4 },
 	{ WIRE_DELETE_TOPICS, 1, 4, 5, 5 },
+	{ WIRE_DELETE_RECORDS, 0, 1, 2, 2 },
+	{ WIRE_DELETE_GROUPS, 0, 2, 2, 2 },
 	{ WIRE_DESCRIBE_CONFIGS, 1, 2, 4, 4 },
 	{ WIRE_DESCRIBE_LOG_DIRS, 0, 1, 2, 4 },
 	{ WIRE_SASL_AUTHENTICATE, 0, 2, 2, 2 },
@@ -155,6 +158,7 @@ static void only_known_apis_change_a_cluster(void **unused)
 	for (int api = 0; api < WIRE_APIS; api++)
 		assert_int_equal(wire_api_get((enum wire_api)api)->effect, api == WIRE_DELETE_TOPICS || api == WIRE_ELECT_LEADERS || api == WIRE_ALTER_CONFIGS ||
 			api == WIRE_ALTER_LOG_DIRS || api == WIRE_ALTER_REASSIGNMENTS || api == WIRE_UNREGISTER_BROKER ||
+			api == WIRE_DELETE_RECORDS || api == WIRE_DELETE_GROUPS ||
 			api == WIRE_OFFSET_COMMIT || api == WIRE_OFFSET_DELETE || api == WIRE_WRITE_MARKERS || api == WIRE_ADD_PARTITIONS ? WIRE_WRITES :
 			api == WIRE_CREATE_PARTITIONS || api == WIRE_VALIDATE_CONFIGS ? WIRE_VALIDATES : WIRE_READS);
 }

@@ -205,7 +205,7 @@ static void put_reset(struct wire_writer *wr, const struct wire_change *codec)
 		{ .consumer_group = "billing", .topic = "t", .partition = 999999, .after = "9" },
 	};
 
-	codec->encode(wr, &(struct request){ .items = items, .n = 3, .retention_ms = 604800000 });
+	codec->encode(wr, &(struct request){ .items = items, .n = 3, .retention_ms = 604800000, .timeout_ms = 30000 });
 }
 
 static void put_read(struct wire_writer *wr, enum wire_api api, int16_t version, const struct traffic_subject *v, size_t n)
@@ -325,6 +325,12 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 	case WIRE_OFFSET_DELETE:
 		put_reset(wr, &wire_offset_delete);
 		break;
+	case WIRE_DELETE_RECORDS:
+		put_reset(wr, &wire_delete_records);
+		break;
+	case WIRE_DELETE_GROUPS:
+		wire_delete_groups.encode(wr, &(struct request){ .items = (struct command_item[]){ { .consumer_group = "billing" }, { .consumer_group = "audit" } }, .n = 2 });
+		break;
 	case WIRE_APIS:
 		break;
 	}
@@ -401,7 +407,7 @@ static bool is_left_out(const char *line, size_t n)
 	static const char *const fields[] = {
 		"AuthorizedOperations ", ".documentation ", "supportedFeatures.size ", "finalizedFeaturesEpoch ",
 		"finalizedFeatures.size ", "zkMigrationReady ", ".lastCaughtUpTimestamp ", ".observers", ".replicaDirectoryId ",
-		"nodes.size ", "endpointType ",
+		"nodes.size ", "endpointType ", ".lowWatermark ",
 	};
 	char copy[256];
 

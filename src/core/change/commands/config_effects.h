@@ -5,11 +5,6 @@
 
 #include "core/change/check.h"
 
-static inline bool item_begins_topic(const struct command *cm, size_t at)
-{
-	return at == 0 || !str_same(cm->items[at].topic, cm->items[at - 1].topic);
-}
-
 /* For ck->item, whose topic the last round has described. */
 void check_config_effect(struct check *ck, const struct topic *tp);
 /* The forecast of all topics, as a paragraph. */

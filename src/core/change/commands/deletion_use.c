@@ -221,6 +221,38 @@ static void check_groups(
 		check_info(ck, "no-consumer-groups", "%s", found);
 }
 
+static bool loses_all_topics(const struct check *ck, const struct consumer_group *gr)
+{
+	for (size_t i = 0; i < gr->n_parts; i++)
+		if (!command_has_topic(ck->cm, gr->parts[i].log->topic))
+			return false;
+	return gr->n_parts > 0;
+}
+
+static void note_bare_groups(struct check *ck)
+{
+	enum { NAMED_MAX = 5 };
+	const struct traffic *tr = ck->cl->traffic;
+	size_t n = 0;
+	SCOPED_STRBUF(names);
+
+	for (size_t i = 0; i < tr->n_groups; i++) {
+		const struct consumer_group *gr = tr->groups[i];
+		bool is_kept =
+			broker_keeps_bare_groups(cluster_broker_find(ck->cl, gr->coordinator));
+
+		if (!is_kept || !gr->is_current || gr->n_members > 0 || !loses_all_topics(ck, gr))
+			continue;
+		if (n++ < NAMED_MAX)
+			strbuf_printf(&names, "%s%s", n > 1 ? ", " : "", STR_QUOTE(gr->name, 80));
+	}
+	if (n > NAMED_MAX)
+		strbuf_printf(&names, " and %zu more", n - NAMED_MAX);
+	if (n > 0)
+		check_info(ck, GROUPS_WITHOUT_TOPICS, "Kafka still lists %s without a topic: %s.",
+			str_counted(ck->out.text, n, "group"), names.s);
+}
+
 void deletion_sum_up_use(struct check *ck, struct deletion_use *use)
 {
 	static const struct appraisal not_queried;
@@ -229,5 +261,6 @@ void deletion_sum_up_use(struct check *ck, struct deletion_use *use)
 	sum_up_writers(ck, use);
 	check_writes(ck, use, ap);
 	check_groups(ck, use, ap);
+	note_bare_groups(ck);
 	map_free(&use->readers, NULL);
 }

@@ -208,7 +208,7 @@ static const char *detail_of(
 	return detail;
 }
 
-static const char *metadata_now(
+const char *reset_metadata_now(
 	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	const struct group_partition *pa = partition_of(it, cl);
@@ -246,7 +246,7 @@ static void complete(struct command *cm, const struct cluster *cl, const struct 
 		it->after = it->before;
 	else if (reset->target.kind != RESET_DELETE)
 		choose_offset(&ch);
-	it->metadata_before = metadata_now(it, cl, ar);
+	it->metadata_before = reset_metadata_now(it, cl, ar);
 	it->detail = detail_of(it, cl, ar);
 	if (!it->reason && str_same(it->before, it->after) &&
 		reset_offset_now(it, cl) == reset_offset_of(it->before))
@@ -278,6 +278,10 @@ void reset_adapt_undo(struct command *cm, const struct cluster *cl, struct comma
 
 	if (!it->after)
 		reset.target.kind = RESET_DELETE;
+	if (str_same(it->setting, SHARE_START_SETTING))
+		ob = obstacle_new("group-type",
+			"This was a share group. kafops journal --json has its offsets, and "
+			"kafka-share-groups can set them.");
 	if (!it->reason && ob.kind)
 		command_leave_out(it, ITEM_EXCLUDED, ob.kind, ob.text);
 	complete(cm, cl, &reset, it);

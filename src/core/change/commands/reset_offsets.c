@@ -47,7 +47,7 @@ static struct finding active_group(const struct consumer_group *gr, struct arena
 			member_host(&gr->members[0]), gr->n_members > 1 ? " and others" : ""));
 }
 
-struct finding reset_obstacle(const struct cluster *cl, const char *group, struct arena *ar)
+struct finding group_obstacle(const struct cluster *cl, const char *group, struct arena *ar)
 {
 	const struct consumer_group *gr = traffic_group(cl->traffic, group);
 
@@ -57,12 +57,25 @@ struct finding reset_obstacle(const struct cluster *cl, const char *group, struc
 		return obstacle_new("group-unread",
 			arena_printf(ar, "The group's members and offsets are unknown: %s.",
 				gr->failure ? gr->failure : "not queried yet"));
-	if (gr->type == GROUP_SHARE || gr->type == GROUP_CONNECT)
-		return obstacle_new("group-type",
-			gr->type == GROUP_SHARE
-				? "This is a share group. Reset it with kafka-share-groups."
-				: "This group coordinates Connect workers, and has no offsets.");
 	return gr->n_members > 0 ? active_group(gr, ar) : NO_OBSTACLE;
+}
+
+const char *reset_why_impossible(const struct consumer_group *gr)
+{
+	if (gr->type == GROUP_SHARE)
+		return "This is a share group. Reset it with kafka-share-groups.";
+	if (gr->type == GROUP_CONNECT)
+		return "This group coordinates Connect workers, and has no offsets.";
+	return NULL;
+}
+
+struct finding reset_obstacle(const struct cluster *cl, const char *group, struct arena *ar)
+{
+	const struct consumer_group *gr = traffic_group(cl->traffic, group);
+
+	if (gr && gr->is_current && reset_why_impossible(gr))
+		return obstacle_new("group-type", reset_why_impossible(gr));
+	return group_obstacle(cl, group, ar);
 }
 
 static int32_t coordinator_of(const struct cluster *cl, const char *group)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Presents the flow of a change in batch: a dry run, or with --execute the change itself. */
-#ifndef BATCH_CHANGES_CHANGE_H
-#define BATCH_CHANGES_CHANGE_H
+#ifndef BATCH_CHANGE_H
+#define BATCH_CHANGE_H
 
 #include "batch/wait.h"
 
@@ -16,6 +16,7 @@ struct batch_change_form {
 	const char *before, *after; /* the fields for these texts of an item; NULL: none */
 	const char *no_topic;     /* the error without --topic; NULL: the command needs no topic */
 	const char *more_options; /* that --execute needs, each after a blank; may be NULL */
+	const char *undo_command; /* that has the --undo for this change; NULL: this command */
 	/* Optional. What --expect-count must always match, in topics. */
 	size_t (*count)(const struct command *cm);
 	bool needs_no_count;    /* its options name the result */
@@ -55,6 +56,11 @@ int batch_change(struct batch_job *job);
 
 /* Replaces bc->cm by the items of --undo, else of --topic, options.subject or the cluster. */
 void batch_change_draft(struct batch_change *bc);
+/* Parses the value of --partition, which may be NULL. */
+bool batch_read_partitions(const char *text, struct ids *out, struct err *err);
+json_t *batch_finding(const char *severity, const char *kind, const char *text);
+/* An array of the findings about the command, the item and its topic. */
+json_t *batch_change_findings(const struct batch_change *bc, const struct command_item *it);
 /* It is a dry run, and its check has passed. */
 bool batch_change_would_send(const struct batch_change *bc);
 /* "To delete 2 topics, add: ..." */

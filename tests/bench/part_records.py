@@ -1,0 +1,45 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Emptying 2,000 partitions on three real brokers of Kafka 4.4.0, against Kafka's tool."""
+
+import json
+import subprocess
+
+from cluster import PLAN, SANDBOX
+from part_kraft import TOPICS, start_cluster
+from turns import PROGRAMS, command_ms, figure, take_turns
+from verdict import OURS, TIME, Peer
+
+PARTITIONS = 25  # of each topic
+TOOL = Peer("`kafka-delete-records`", limit=0.5, is_goal=True)
+
+
+def fill(address):
+    """So many keys reach each partition."""
+    records = "".join(f"{key}:value\n" for key in range(20 * PARTITIONS))
+    for topic in TOPICS:
+        subprocess.run(["kcat", "-P", "-K:", "-b", address, "-t", topic], input=records, text=True, check=True)
+
+
+def figures():
+    """bench.sh stops the cluster."""
+    address = f"127.0.0.1:{start_cluster()['BROKER1_PORT']}"
+    source = ["--bootstrap-server", address]
+    entries = [{"topic": topic, "partition": number, "offset": -1}
+               for topic in TOPICS for number in range(PARTITIONS)]
+    PLAN.write_text(json.dumps({"version": 1, "partitions": entries}))
+    ours = [PROGRAMS[OURS], "delete-records", "--offset-json-file", PLAN, *source]
+    status = subprocess.run([PROGRAMS[OURS], "status", "--json", *source], capture_output=True, check=False)
+    consent = ["--operate", "--execute", "--expect-count", len(TOPICS), "--accept-data-loss",
+               "--expect-cluster", json.loads(status.stdout)["cluster_id"]]
+    tool = [SANDBOX, "kafka", "--stock", "delete-records", "--offset-json-file", PLAN, *source]
+
+    def empty_ms(args, text):
+        fill(address)
+        return command_ms(args, text, len(entries))
+
+    samples = take_turns(5, lambda args: empty_ms(args, "deleted"), {OURS: ours + consent},
+                         {TOOL.name: lambda: empty_ms(tool, "low_watermark")})
+    yield figure("`delete-records`, 2,000 partitions", TIME, samples, TOOL)
+    fill(address)
+    samples = take_turns(5, lambda args: command_ms(args, "would-delete", len(entries)), {OURS: ours})
+    yield figure("Its check alone", TIME, samples)
