@@ -9,7 +9,8 @@
 #include "core/throttles/lag_limit.h"
 
 struct plan_request {
-	bool has_goal; /* else the plan is given */
+	const char *demoted_dir; /* of --demote BROKER:DIR; NULL: none */
+	bool has_goal;           /* else the plan is given */
 	struct goal goal;
 	struct strset topics;
 	struct lag_limit lag_limit; /* the session borrows its pattern */

@@ -79,6 +79,7 @@ libbatch_a_SOURCES = \
 	src/batch/reported.c \
 	src/batch/runs/cmd_reassign.c \
 	src/batch/runs/reassign.h \
+	src/batch/runs/reassign_cancel.c \
 	src/batch/runs/reassign_detached.c \
 	src/batch/runs/reassign_follow.c \
 	src/batch/runs/reassign_items.c \
@@ -86,6 +87,7 @@ libbatch_a_SOURCES = \
 	src/batch/runs/reassign_show.c \
 	src/batch/runs/reassign_start.c \
 	src/batch/runs/reassign_steer.c \
+	src/batch/runs/reassign_throttle.c \
 	src/batch/status_formats.c \
 	src/batch/status_groups.c \
 	src/batch/usage.c \

@@ -2,6 +2,8 @@
 /* Turns the options of a batch command into a checked plan. */
 #include "batch/plan_request.h"
 
+#include <string.h>
+
 #include "app/planfile.h"
 #include "base/array.h"
 #include "batch/configs.h"
@@ -111,8 +113,15 @@ static bool parse_goal(
 		arg = opt->to;
 	else if (source == GOAL_FACTOR)
 		arg = opt->factor;
-	if (!goal_parse(goal, source, arg, rq->plan->ar, err))
+	bool demotes_dir = source == GOAL_DEMOTE && strchr(arg, ':');
+
+	if (!goal_parse(goal, demotes_dir ? GOAL_DRAIN_DIR : source, arg, rq->plan->ar, err))
 		return err_wrap(err, "--%s %s", goal_name(source), STR_QUOTE(arg, 40));
+	if (demotes_dir) {
+		rq->demoted_dir = goal->dir;
+		goal->dir = NULL;
+		goal->kind = GOAL_DEMOTE;
+	}
 	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++)
 		if (limit_value(opt, source, limit) &&
 			!goal_set_limit(goal, limit, limit_value(opt, source, limit), err))
@@ -176,6 +185,52 @@ static void select_topics(struct strset *topics, struct batch_job *job)
 	strset_fill(topics, names, n);
 	mem_free(&names);
 	batch_warn_unmatched(job);
+}
+
+static const struct disk_dir *find_demoted_dir(struct plan_request *rq, const struct broker *br)
+{
+	const struct disk_dir *dir = br && br->disks ? disks_dir(br->disks, rq->demoted_dir) : NULL;
+	int32_t id = rq->goal.brokers.v[0];
+
+	if (!br || !br->up || !br->disks)
+		plan_report_broker(rq->plan, id, SEVERITY_ERROR, "dirs-unknown",
+			"The log dirs of broker %d are unknown. Check its id, and that it is up.",
+			id);
+	else if (!dir)
+		plan_report_broker(rq->plan, id, SEVERITY_ERROR, "unknown-dir",
+			"Broker %d has no log dir %s. See kafops dirs.", id, rq->demoted_dir);
+	else
+		return dir;
+	return NULL;
+}
+
+/* The demotion of a log dir is that of its broker, for the partitions in that log dir. */
+static void select_demoted(struct plan_request *rq, const struct cluster *cl)
+{
+	const struct broker *br = cluster_broker_find(cl, rq->goal.brokers.v[0]);
+	const struct disk_dir *dir = find_demoted_dir(rq, br);
+
+	if (!dir)
+		return;
+	struct replica_name *names =
+		arena_alloc(rq->plan->ar, br->disks->n_replicas * sizeof(*names));
+
+	rq->goal.replicas = names;
+	for (size_t i = 0; i < br->disks->n_replicas; i++) {
+		const struct disk_replica *re = &br->disks->replicas[i];
+
+		if (&br->disks->dirs[re->dir] == dir && !re->is_future &&
+			cluster_partition_find(cl, re->topic, re->partition))
+			names[rq->goal.n_replicas++] = (struct replica_name){
+				.topic = arena_strdup(rq->plan->ar, re->topic),
+				.partition = re->partition,
+				.broker = BROKER_NONE
+			};
+	}
+	if (rq->goal.n_replicas == 0)
+		plan_report_broker(rq->plan, br->id, SEVERITY_ERROR, "nothing-selected",
+			"Broker %d reports no replica in %s, so it has no leader there.", br->id,
+			rq->demoted_dir);
 }
 
 static void select_entries(struct plan *plan, struct batch_job *job)
@@ -293,6 +348,8 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	note_saved_rate(job, rq->facts.settings.dir_throttle - opt->plan.dir_throttle,
 		"replica-alter-log-dirs-throttle");
 	rq->goal.topics = job->pattern || opt->topics_file ? &rq->topics : NULL;
+	if (rq->demoted_dir)
+		select_demoted(rq, job->cl);
 	warn_of_unused_accept(rq, job);
 	if (rq->has_goal && !plan_has_error(rq->plan))
 		goal_plan(rq->plan, &rq->goal, &rq->facts);

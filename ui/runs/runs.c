@@ -20,6 +20,7 @@ void runs_init(struct console *co)
 	ru->list = runner_list(co->world.runner);
 	ru->may_open = !co->opt->view && co->opt->policy.operate;
 	ru->form.lifetime = runs_lifetime_text(co);
+	ru->form.has_own_folder = co->opt->runs_dir == NULL;
 	ru->offered = map_new();
 	ru->opened_at = session_now(co->ss);
 	ru->last_end = ru->opened_at;

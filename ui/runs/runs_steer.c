@@ -169,8 +169,9 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 	if (!mv || !move_is_active(mv))
 		return err_set(err, ERR_NOT_FOUND, "%s",
 			UNSENT(.event = "The move has ended", .advice = "Press Esc."));
-	cm = command_throttle_move(session_cluster(co->ss),
-		(struct replica_name){ mv->topic, mv->partition, mv->broker }, rate, err);
+	cm = command_throttle_moves(session_cluster(co->ss),
+		&(struct replica_name){ mv->topic, mv->partition, mv->broker }, 1,
+		(struct move_rates){ .between_brokers = rate, .between_dirs = rate }, err);
 	if (cm)
 		console_change_begin(co, cm, ACTION_RUN_THROTTLE);
 	return cm != NULL;

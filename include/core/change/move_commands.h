@@ -50,13 +50,18 @@ const struct command_item *command_add_barrier(
 const struct command_item *command_add_followers(struct command *cm, const struct cluster *cl,
 	const char *topic, const struct follower_edit *edit);
 
+/* In bytes per second. 0 lifts the throttle, and -1 leaves it as it is. */
+struct move_rates {
+	int64_t between_brokers, between_dirs;
+};
+
 /*
- * A command_set_throttles for a move that no run owns; `move.broker` is BROKER_NONE in a
- * reassignment. It changes the rates that limit the move, and 0 lifts them. A move without a
- * throttle gets one. NULL: `err` says why there is nothing to send.
+ * A command_set_throttles for moves that no run owns, sorted by topic. The broker of a reassignment
+ * is BROKER_NONE. It changes the rates that limit the moves, and a move without a throttle gets
+ * one. NULL: `err` says why there is nothing to send, with ERR_NOT_FOUND if nothing would change.
  */
-struct command *command_throttle_move(
-	const struct cluster *cl, struct replica_name move, int64_t rate, struct err *err);
+struct command *command_throttle_moves(const struct cluster *cl, const struct replica_name *moves,
+	size_t n, struct move_rates rates, struct err *err);
 
 /*
  * For command_elect_leaders. Reasons: "not-needed", "partition-changed", "deleting", "unread",

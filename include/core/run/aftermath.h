@@ -9,6 +9,8 @@ struct throttle;
 
 /* The partition has ended before its target, and no person has ordered that. */
 bool run_part_has_failed(const struct run *run, const struct run_part *part);
+/* Its move is cancelled, but the replicas aren't in their original order. */
+bool run_part_lacks_order(const struct run_part *part, const struct cluster *cl);
 /* No later run and no other tool has done what the run was to do with the partition. */
 bool run_part_is_unmoved(const struct run_part *part, const struct cluster *cl, struct arena *ar);
 /* The run has ended with a failed partition, and no person has closed it since. */

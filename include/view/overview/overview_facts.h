@@ -31,6 +31,7 @@ struct overview_throttles {
 	size_t n, n_left;      /* set; of these left over by moves that are over */
 	size_t n_unused;       /* no move needs them either, and they may be meant to stay */
 	size_t n_unread;       /* config nodes that are not known: more may be set there */
+	bool has_unknown_run;  /* as in struct throttles */
 	char *left;            /* where: "broker 2, topic orders and 3 more" */
 };
 

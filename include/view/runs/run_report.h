@@ -22,6 +22,8 @@ const char *run_command(const struct run_entry *entry, struct run_options option
 	const char *words, struct arena *ar);
 /* What keeps a run open: "2 unfinished partitions, and the throttle on broker 3 (down)". */
 const char *run_left_text(const struct run *run, const struct cluster *cl, struct arena *ar);
+/* The run has drained this broker, which is still empty. `br` may be NULL. */
+bool run_has_emptied(const struct run *run, const struct broker *br);
 /* Why a holder that is stalled matters, and what helps. */
 #define RUN_STALLED_ADVICE \
 	"Continue that process with kill -CONT. Or end it with kill -KILL, and resume the run."

@@ -12,6 +12,7 @@ struct run_form {
 	bool is_additional;    /* the operator allows the run next to other moves */
 	char cluster[VIEW_ARG_MAX]; /* its name, for the confirmation */
 	const char *lifetime;       /* says whether a run outlives this console; may be NULL */
+	bool has_own_folder;        /* no --runs-dir is given */
 
 	struct plan *cancel;           /* for cancel_page: the result of run_check_cancel */
 	char cancel_run[VIEW_ARG_MAX]; /* the id, if a whole run is cancelled; else "" */

@@ -169,7 +169,9 @@ static void list_moves(struct batch_job *job)
 
 	if (json_array_size(job->items) > 0 && has_copies && job->opt->sample == 0)
 		batch_note(job, "for measured rates and stalled copies, add " MOVE_SAMPLE_OPTION);
-	if (throttles.n_leftover > 0)
+	if (throttles.has_unknown_run)
+		batch_note(job, TEXT_UNKNOWN_RUN);
+	else if (throttles.n_leftover > 0)
 		batch_note(
 			job, "leftover throttles can slow down replication: see kafops throttles");
 	if (has_leftover_replicas(job->cl))
@@ -232,6 +234,24 @@ static const char *const throttle_fields[] = { "scope", "name", "setting", "valu
 static const char *const throttle_columns[] = { "scope", "name", "setting", "value", "serves",
 	"leftover", NULL };
 
+static void note_rates_without_lists(struct batch_job *job, const struct throttles *all)
+{
+	enum { BROKERS_NAMED = 8 };
+	struct ids brokers = { 0 };
+
+	for (size_t i = 0; i < all->n; i++)
+		if (all->v[i].lacks_list)
+			ids_add(&brokers, all->v[i].broker);
+	if (brokers.n > 0)
+		batch_note(job,
+			"The replication rates of broker%s %s have no effect. Kafka throttles only "
+			"the replicas that a topic lists in "
+			"follower.replication.throttled.replicas or "
+			"leader.replication.throttled.replicas.",
+			brokers.n > 1 ? "s" : "", ids_listed(&brokers, BROKERS_NAMED, job->ar));
+	ids_fini(&brokers);
+}
+
 static void list_throttles(struct batch_job *job)
 {
 	struct throttles all = throttles_of(job->cl);
@@ -240,6 +260,9 @@ static void list_throttles(struct batch_job *job)
 	for (size_t i = 0; i < all.n; i++)
 		batch_add(job, (struct item){ .of = &all.v[i], .extra = &held });
 	batch_warn_throttles(job, &all);
+	note_rates_without_lists(job, &all);
+	if (all.has_unknown_run)
+		batch_note(job, TEXT_UNKNOWN_RUN);
 	for (size_t i = 0; behaviour_of(job->cl)->is_polled && i < job->cl->n_brokers; i++)
 		if (!job->cl->brokers[i]->up)
 			batch_warn(job, "the rates of broker %d are unknown, because it is down",

@@ -22,7 +22,7 @@ static const struct reassign_mode {
 	[CONTROL] = { OPT_CONTROL, reassign_control },
 	[CANCEL] = { OPT_CANCEL, reassign_cancel },
 	[UNDO] = { OPT_UNDO, reassign_undo },
-	[START] = { OPT_PLAN_FILE, reassign_start },
+	[START] = { OPT_PLAN_FILE, reassign_use_file },
 };
 
 /* Sets of modes. */
@@ -114,10 +114,11 @@ static const char *usage_error(const struct options *opt, enum mode_id mode)
 		       "--execute";
 	if (mode == REPORT && opt->any_log_dir && opt->output != OUTPUT_PLAN)
 		return "with --report, --any-log-dir needs --output plan";
-	if (opt->execute && opt->expect_partitions < 0 &&
-		(mode == START || (mode == CANCEL && !opt->plan_file && !opt->run)))
-		return "--execute needs --expect-partitions N, the number of partitions that "
-		       "change. To see the number, run the command without --execute";
+	bool needs_count = mode == START ? !reassign_may_only_throttle(opt)
+					 : mode == CANCEL && !opt->plan_file && !opt->run;
+
+	if (opt->execute && opt->expect_partitions < 0 && needs_count)
+		return TEXT_NEEDS_COUNT;
 	return NULL;
 }
 
@@ -303,6 +304,7 @@ const struct batch_command cmd_reassign = {
 	.parts = WORLD_MOVES | WORLD_RUNS,
 	.prepare = prepare,
 	.reads_config = batch_moving_topic,
+	.change = &reassign_throttle_form,
 	.act = act,
 	.release = release,
 };

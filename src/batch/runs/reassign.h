@@ -33,7 +33,8 @@ struct reassign {
 	bool shows_plan;      /* the rows are the entries of the checked plan */
 	bool names_open_runs; /* that no process drives, also without an item */
 	bool has_started;     /* `rest` has the findings and the forecast from before the start */
-	struct printer rest;  /* follows the items */
+	struct command *throttles; /* until its change begins */
+	struct printer rest;       /* follows the items */
 };
 
 /* cmd_reassign.c */
@@ -88,13 +89,34 @@ bool reassign_line_is_drawn(void);
 void reassign_line_erase(void);
 
 /* reassign_start.c */
+#define TEXT_NEEDS_COUNT \
+	"--execute needs --expect-partitions N, the number of partitions that change. To see " \
+	"the number, run the command without --execute"
+/* Checks re->plan, and with --execute runs it. */
 int reassign_start(struct reassign *re);
+int reassign_use_file(struct reassign *re);
 int reassign_undo(struct reassign *re);
 
 /* reassign_steer.c */
 int reassign_resume(struct reassign *re);
 int reassign_control(struct reassign *re);
+/* --timeout has passed. */
+bool reassign_is_late(const struct reassign *re);
+bool reassign_is_carried_out(const struct reassign *re);
+/* This process drives a run, and no other process will after its exit. */
+bool reassign_is_last_driver(const struct reassign *re);
+/* Reports on each run that got an order. `status` is that of the wait. */
+int reassign_end_orders(struct reassign *re, int status);
+
+/* reassign_cancel.c */
 int reassign_cancel(struct reassign *re);
+
+/* reassign_throttle.c */
+bool reassign_may_only_throttle(const struct options *opt);
+/* Another tool already makes all changes of the plan. */
+bool reassign_repeats_others(const struct reassign *re);
+int reassign_throttle(struct reassign *re);
+extern const struct batch_change_form reassign_throttle_form;
 
 /* reassign_show.c */
 const char *reassign_run_state(const struct run_entry *entry);

@@ -118,7 +118,9 @@ static int confirm(struct reassign *re)
 	struct plan_totals totals = plan_check_totals(re->job->plan->ck);
 	int64_t expected = re->opt->expect_partitions;
 	int64_t count = re->opt->value[OPT_UNDO] ? -1 : (int64_t)totals.n_changed;
-	bool is_as_expected = expected < 0 || (size_t)expected == totals.n_changed;
+	bool is_within_maximum = re->opt->value[OPT_CANCEL] && (size_t)expected > totals.n_changed;
+	bool is_as_expected =
+		expected < 0 || (size_t)expected == totals.n_changed || is_within_maximum;
 
 	if (totals.n_errors > 0) {
 		re->job->is_refused = true;
@@ -163,6 +165,24 @@ int reassign_start(struct reassign *re)
 	}
 	show_plan(re, status != EXIT_DONE);
 	return status;
+}
+
+int reassign_use_file(struct reassign *re)
+{
+	bool is_repeat = !re->job->is_refused && reassign_repeats_others(re);
+
+	if (is_repeat && reassign_may_only_throttle(re->opt))
+		return reassign_throttle(re);
+	if (is_repeat)
+		batch_note(re->job,
+			"Another tool already makes these moves. To change their throttle, add "
+			"--additional, and --throttle RATE or --replica-alter-log-dirs-throttle "
+			"RATE.");
+	if (re->opt->execute && re->opt->expect_partitions < 0) {
+		batch_warn(re->job, TEXT_NEEDS_COUNT);
+		return EXIT_USAGE;
+	}
+	return reassign_start(re);
 }
 
 int reassign_undo(struct reassign *re)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The modes of `kafops reassign` for moves that have begun: --resume, --control and --cancel. */
+/* The modes of `kafops reassign` for moves that have begun: --resume and --control. */
 #include "app/world/loop.h"
 #include "batch/configs.h"
 #include "core/pattern/pattern.h"
@@ -194,7 +194,7 @@ static int preview_resume(struct reassign *re, const struct run_entry *entry, co
 	return show_dry_run(re, entry->run, "resume the run");
 }
 
-static bool is_late(const struct reassign *re)
+bool reassign_is_late(const struct reassign *re)
 {
 	return mono_since(re->job->mono, re->begun) >= re->opt->timeout;
 }
@@ -261,13 +261,12 @@ int reassign_resume(struct reassign *re)
 	return resume(re, id);
 }
 
-static bool is_carried_out(const struct reassign *re)
+bool reassign_is_carried_out(const struct reassign *re)
 {
-	return is_late(re) || (!has_orders(re) && !runner_is_sending(re->runner));
+	return reassign_is_late(re) || (!has_orders(re) && !runner_is_sending(re->runner));
 }
 
-/* This process drives a run, and no other process will after its exit. */
-static bool is_last_driver(const struct reassign *re)
+bool reassign_is_last_driver(const struct reassign *re)
 {
 	const struct run_list *list = runner_list(re->runner);
 
@@ -279,7 +278,8 @@ static bool is_last_driver(const struct reassign *re)
 
 static bool is_closed(const struct reassign *re)
 {
-	return is_late(re) || (is_carried_out(re) && !is_last_driver(re));
+	return reassign_is_late(re) ||
+		(reassign_is_carried_out(re) && !reassign_is_last_driver(re));
 }
 
 static int warn_only_saved(struct reassign *re, const struct run_entry *entry)
@@ -338,11 +338,10 @@ static bool hand_over(struct reassign *re)
 	return true;
 }
 
-/* Reports on each run that got an order. `status` is that of the wait. */
-static int end_orders(struct reassign *re, int status)
+int reassign_end_orders(struct reassign *re, int status)
 {
 	const struct run_list *list = runner_list(re->runner);
-	bool is_sending = runner_is_sending(re->runner) && is_last_driver(re);
+	bool is_sending = runner_is_sending(re->runner) && reassign_is_last_driver(re);
 	int worst = is_sending ? EXIT_IN_PROGRESS : EXIT_DONE;
 
 	loop_leave_runs(&re->job->world);
@@ -384,7 +383,7 @@ static bool is_released(const struct reassign *re)
 {
 	const struct run_list *list = runner_list(re->runner);
 
-	for (size_t i = 0; i < list->n && !is_late(re); i++)
+	for (size_t i = 0; i < list->n && !reassign_is_late(re); i++)
 		if (list->v[i].run && run_has_open_failure(list->v[i].run) && list->v[i].holder)
 			return false;
 	return true;
@@ -445,7 +444,8 @@ int reassign_control(struct reassign *re)
 	/* Without another process, this one must wait for the moves to restore the throttles. */
 	if (re->opt->stops && runner_is_busy(re->runner))
 		return reassign_follow(re, id);
-	status = end_orders(re, reassign_wait(re, re->opt->closes ? is_closed : is_carried_out));
+	status = reassign_end_orders(
+		re, reassign_wait(re, re->opt->closes ? is_closed : reassign_is_carried_out));
 	entry = reassign_find(re, id);
 	if (!entry)
 		return EXIT_FAILED;
@@ -456,208 +456,4 @@ int reassign_control(struct reassign *re)
 	if (re->opt->output != OUTPUT_TABLE)
 		reassign_add_run(re, entry->run);
 	return status;
-}
-
-/* The run that cancels a row's partition, or NULL. */
-static const struct run *run_of(const struct reassign *re, const struct reassign_row *row)
-{
-	const struct run_entry *entry = run_entry_named(runner_list(re->runner), row->run);
-
-	return entry ? entry->run : NULL;
-}
-
-static const struct run_part *part_of(const struct reassign *re, const struct reassign_row *row)
-{
-	const struct run *run = run_of(re, row);
-
-	return run ? run_find(run, row->target.topic, row->target.partition) : NULL;
-}
-
-/* True if this process drives a move that continues, because its cancel was refused. */
-static bool has_refused_cancel(const struct reassign *re)
-{
-	for (size_t i = 0; i < re->n_rows; i++) {
-		const struct reassign_row *row = &re->rows[i];
-		const struct run_entry *owner = run_list_owner(
-			runner_list(re->runner), row->target.topic, row->target.partition);
-		const struct run_part *part = part_of(re, row);
-
-		if (owner && owner->held == HELD_BY_US && part && !part->is_cancelling &&
-			(part->error || row->state == PART_REFUSED))
-			return true;
-	}
-	return false;
-}
-
-/* A move that continues may take hours, so the operator learns of the refusal at once. */
-static bool is_cancelled(const struct reassign *re)
-{
-	if (is_last_driver(re) && !has_refused_cancel(re))
-		return false;
-	for (size_t i = 0; i < re->n_rows; i++) {
-		const struct run_part *part = part_of(re, &re->rows[i]);
-
-		if (part && part->is_cancelling && part->state < PART_DONE)
-			return is_late(re);
-	}
-	return is_carried_out(re);
-}
-
-static void find_owners(struct reassign *re)
-{
-	for (size_t i = 0; i < re->n_rows; i++) {
-		struct reassign_row *row = &re->rows[i];
-		const struct run_entry *owner = run_list_owner(
-			runner_list(re->runner), row->target.topic, row->target.partition);
-
-		if (owner && !row->run)
-			row->run = arena_strdup(re->ar, owner->id);
-	}
-}
-
-static bool cancels_all(const struct options *opt)
-{
-	return !opt->plan_file && !opt->run;
-}
-
-/* Fills the plan with the partitions that the run of --cancel RUN hasn't finished. */
-static bool plan_rest_of_run(struct reassign *re)
-{
-	const struct run_entry *entry = reassign_find(re, re->opt->run);
-
-	for (size_t i = 0; run_entry_is_open(entry) && i < entry->run->n_parts; i++)
-		if (entry->run->parts[i].state < PART_DONE)
-			plan_append(re->plan, &entry->run->parts[i].target);
-	return entry != NULL;
-}
-
-/* Replaces the plan by the partitions to cancel, and adds a row for each. */
-static void list_cancels(struct reassign *re)
-{
-	struct run_facts fa = runner_facts(re->runner);
-	struct plan *plan = run_check_cancel(cancels_all(re->opt) ? NULL : re->plan, &fa);
-
-	plan_free(&re->plan);
-	re->plan = re->job->plan->plan = plan;
-	for (size_t i = 0; i < plan->n; i++)
-		reassign_add(re, &plan->v[i], PART_COPYING);
-	find_owners(re);
-	for (size_t i = 0; i < re->n_rows; i++) {
-		const struct run_part *part = part_of(re, &re->rows[i]);
-
-		re->rows[i].state = part ? part->state : PART_COPYING;
-	}
-	for (size_t i = 0; i < plan->n_findings; i++) {
-		const struct plan_finding *fi = &plan->findings[i];
-		const struct plan_entry *entry =
-			fi->topic ? plan_find(plan, fi->topic, fi->partition) : NULL;
-
-		if (fi->severity == SEVERITY_ERROR && entry) {
-			re->rows[entry - plan->v].state = PART_REFUSED;
-			re->rows[entry - plan->v].error = fi->text;
-		}
-		re->job->is_refused |= fi->severity == SEVERITY_ERROR && !fi->topic;
-	}
-}
-
-static size_t count_rows(const struct reassign *re, enum part_state state)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < re->n_rows; i++)
-		n += re->rows[i].state == state;
-	return n;
-}
-
-static int confirm_cancel(struct reassign *re)
-{
-	const struct options *opt = re->opt;
-	size_t n_moving = re->n_rows - count_rows(re, PART_WAITING);
-
-	if (re->job->is_refused || (re->n_rows > 0 && count_rows(re, PART_REFUSED) == re->n_rows)) {
-		reassign_note_open_runs(re);
-		return reassign_refuse(re, "these moves can't be cancelled.");
-	}
-	if (opt->expect_partitions >= 0 && n_moving > (size_t)opt->expect_partitions)
-		return reassign_refuse(re,
-			"--expect-partitions is %lld, but the moves of %s would be cancelled.",
-			(long long)opt->expect_partitions,
-			str_counted(re->ar, n_moving, "partition"));
-	for (size_t i = 0; opt->preserves_throttles && i < re->n_rows; i++) {
-		const struct run *run = run_of(re, &re->rows[i]);
-
-		if (run && !run->settings.preserves_throttles)
-			return reassign_refuse(re,
-				"run %s restores its own throttles, and preserves all others. "
-				"Remove --preserve-throttles.",
-				run->id);
-	}
-	if (re->n_rows == 0) {
-		batch_note(re->job,
-			cancels_all(opt)
-				? "Nothing to cancel: no partition is moving."
-				: "Nothing to cancel: no partition of the plan is moving.");
-		reassign_note_open_runs(re);
-	} else if (!opt->execute) {
-		reassign_note_dry_run(
-			re, "cancel these moves", cancels_all(opt) ? (int64_t)re->n_rows : -1, "");
-	}
-	return EXIT_DONE;
-}
-
-/* reassign_leave has reported the runs of this process. */
-static void warn_unmet_of_others(struct reassign *re)
-{
-	const struct run_list *list = runner_list(re->runner);
-
-	for (size_t i = 0; i < list->n; i++)
-		if (!list->v[i].status && reassign_names_run(re, &list->v[i]))
-			reassign_warn_unmet(re, list->v[i].run);
-}
-
-static int take_outcomes(struct reassign *re)
-{
-	size_t n_pending = 0, n_cancelled, n_done;
-
-	for (size_t i = 0; i < re->n_rows; i++) {
-		struct reassign_row *row = &re->rows[i];
-
-		if (row->state == PART_REFUSED)
-			continue;
-		row->part = part_of(re, row);
-		row->state = row->part ? row->part->state : PART_UNKNOWN;
-		row->error = row->part ? row->part->error : NULL;
-		n_pending += row->part && row->part->is_cancelling && row->state < PART_DONE;
-	}
-	n_cancelled = count_rows(re, PART_CANCELLED);
-	n_done = count_rows(re, PART_DONE);
-	batch_note(re->job, "%zu cancelled, %zu finished before the cancel, %zu not cancelled%s",
-		n_cancelled, n_done, re->n_rows - n_cancelled - n_done,
-		n_pending > 0 ? " yet" : "");
-	if (n_cancelled + n_done + n_pending == re->n_rows)
-		return n_pending > 0 ? EXIT_IN_PROGRESS : EXIT_DONE;
-	batch_note(re->job, "To cancel the rest, fix the cause and repeat this command.");
-	return EXIT_SOME_FAILED;
-}
-
-int reassign_cancel(struct reassign *re)
-{
-	struct err err = { 0 };
-	int status, outcome;
-
-	if (re->opt->run && !plan_rest_of_run(re))
-		return EXIT_FAILED;
-	list_cancels(re);
-	status = confirm_cancel(re);
-	if (status != EXIT_DONE || !re->opt->execute || re->n_rows == 0)
-		return status;
-	reassign_keep_check(re);
-	/* After a failure, the cancels of other runs may still be under way. */
-	if (!runner_cancel(re->runner, re->plan, &err))
-		batch_warn(re->job, "%s", err.text);
-	find_owners(re);
-	status = end_orders(re, reassign_wait(re, is_cancelled));
-	warn_unmet_of_others(re);
-	outcome = take_outcomes(re);
-	return status == EXIT_DONE || status == EXIT_REFUSED ? outcome : status;
 }

@@ -5,6 +5,7 @@
 #include "base/minmax.h"
 #include "base/str.h"
 #include "core/cluster/traffic_answer.h"
+#include "core/groups/groups.h"
 #include "core/reassign/plan_goal.h"
 
 /* Shares are sums of fractions, so a whole share can be this far from its whole number. */
@@ -84,5 +85,6 @@ bool measure_topic_is_large(size_t n_partitions, int64_t bytes, int n_brokers, i
 
 bool measure_topic_coordinates(const char *topic)
 {
-	return str_same(topic, OFFSETS_TOPIC) || str_same(topic, TRANSACTIONS_TOPIC);
+	return str_same(topic, OFFSETS_TOPIC) || str_same(topic, TRANSACTIONS_TOPIC) ||
+		str_same(topic, SHARE_STATE_TOPIC);
 }

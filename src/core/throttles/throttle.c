@@ -518,6 +518,15 @@ static bool is_named(const struct ids *l, int32_t broker)
 	return l->n > 0 && bsearch(&broker, l->v, l->n, sizeof(*l->v), ids_cmp) != NULL;
 }
 
+static bool lacks_list(const struct throttle *to, const struct named *na, const struct cluster *cl)
+{
+	if (to->setting == THROTTLE_DIR_RATE || to->broker == BROKER_NONE || na->is_everybody)
+		return false;
+	if (is_named(&na->left, to->broker) || is_named(&na->others, to->broker))
+		return false;
+	return unlisted_replicas(cl, cluster_broker_find(cl, to->broker), NULL) <= 0;
+}
+
 /* Only these are certainly temporary: lists of single replicas, the rates of brokers that only such lists name, and rates that a run has handed over. */
 static void set_unused(struct throttles *th, const struct cluster *cl, bool has_all_lists)
 {
@@ -530,6 +539,7 @@ static void set_unused(struct throttles *th, const struct cluster *cl, bool has_
 			continue;
 		if (to->setting == THROTTLE_DIR_RATE || na.is_everybody || !is_named(&na.left, to->broker) || is_named(&na.others, to->broker)) {
 			to->use = THROTTLE_UNUSED;
+			to->lacks_list = has_all_lists && lacks_list(to, &na, cl);
 		} else if (!has_all_lists) {
 			to->use = THROTTLE_UNCERTAIN;
 			set_doubt(to, others_unknown);
@@ -586,8 +596,10 @@ struct throttles throttles_of(const struct cluster *cl)
 	set_catch_ups(&th, cl);
 	set_beside(&th);
 	set_unused(&th, cl, has_all_lists);
-	for (size_t i = 0; i < th.n; i++)
+	for (size_t i = 0; i < th.n; i++) {
 		th.n_leftover += th.v[i].use == THROTTLE_LEFT;
+		th.has_unknown_run |= th.v[i].run == NULL && rate_mark_of(throttle_rate(&th.v[i])) == RATE_OF_RUN;
+	}
 	scan_fini(&sc);
 	return th;
 }

@@ -82,6 +82,9 @@ const char *throttle_advice(const struct cluster *cl, const struct throttle_note
 		if (to->topic)
 			return "Not leftover: moves don't throttle all replicas. If unintended, "
 			       "remove it:";
+		if (to->lacks_list)
+			return "No effect: no topic lists this broker in its throttled replicas. "
+			       "To remove it:";
 		return "Not leftover: no finished move explains it. If unintended, remove it:";
 	case THROTTLE_SERVES:
 		return arena_printf(ar,

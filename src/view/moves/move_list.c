@@ -365,14 +365,17 @@ static void put_foot(struct view *view, size_t n, const char *noun, const char *
 
 static void describe_leftovers(struct view *view)
 {
-	size_t n_throttles = problems_throttles_of(view->world->problems, view->cl)->n_leftover,
-	       n_replicas = 0;
+	const struct throttles *throttles = problems_throttles_of(view->world->problems, view->cl);
+	size_t n_replicas = 0;
 
 	for (size_t i = 0; i < problems_count(view->world->problems); i++)
 		if (problems_at(view->world->problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
 			n_replicas += problems_at(view->world->problems, i)->n_own;
-	put_foot(view, n_throttles, "leftover throttle",
-		"can slow down replication. {Leftover-throttles} to review and clear.");
+	if (throttles->has_unknown_run)
+		view->foot[view->n_foot++] = cell_of(CELL_DEGRADED, TEXT_UNKNOWN_RUN);
+	else
+		put_foot(view, throttles->n_leftover, "leftover throttle",
+			"can slow down replication. {Leftover-throttles} to review and clear.");
 	put_foot(view, n_replicas, "leftover replica",
 		"on disk. {Leftover-replicas} to see how to free the space.");
 }

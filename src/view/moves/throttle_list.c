@@ -31,6 +31,8 @@ static struct value get_moves(const struct item *it)
 
 	if (to->is_ignored && item_is_batch(it) && it->form != FORM_DATA)
 		return value_text("no effect");
+	if (to->lacks_list && it->form != FORM_DATA && it->form != FORM_ORDER)
+		return value_text(item_is_batch(it) ? "no effect" : "no list");
 	if (to->use == THROTTLE_CATCH_UP && it->form != FORM_DATA && it->form != FORM_ORDER)
 		return value_text("catch-up");
 	if (item_is_batch(it))
@@ -67,7 +69,8 @@ static struct value is_ignored(const struct item *it)
 	const struct throttle *to = it->of;
 	bool is_default = !to->topic && to->broker == BROKER_NONE;
 
-	return value_if(!is_default || to->use != THROTTLE_UNCERTAIN, VALUE_BOOL, to->is_ignored);
+	return value_if(!is_default || to->use != THROTTLE_UNCERTAIN, VALUE_BOOL,
+		to->is_ignored || to->lacks_list);
 }
 
 static struct value get_brokers(const struct item *it)
@@ -131,6 +134,8 @@ static void describe(struct view *view)
 		view_title(view, "; %s not read", unread);
 	if (all->n_leftover > 0)
 		view_title_highlight(view, CELL_DEGRADED, "leftover");
+	if (all->has_unknown_run)
+		view->foot[view->n_foot++] = cell_of(CELL_DEGRADED, TEXT_UNKNOWN_RUN);
 	if (all->n_unread > 0)
 		view_empty(view, "No throttle found so far. %s can't be read or %s not read yet.",
 			unread, all->n_unread == 1 ? "is" : "are");

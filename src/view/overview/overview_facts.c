@@ -243,7 +243,7 @@ static void count_throttles(struct overview_throttles *ot, const struct throttle
 	size_t owners = 0;
 
 	mem_free(&ot->left);
-	*ot = (struct overview_throttles){ .n_left = th->n_leftover, .n_unread = th->n_unread };
+	*ot = (struct overview_throttles){ .n_left = th->n_leftover, .n_unread = th->n_unread, .has_unknown_run = th->has_unknown_run };
 	for (size_t i = 0; i < th->n; i++) {
 		const struct throttle *to = &th->v[i];
 

@@ -372,7 +372,10 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 	const struct overview_throttles *ot = &lo->sums->throttles;
 
 	set_count(lo, li, (int64_t)ot->n, cluster_was_read(lo->cl) && ot->n_unread == 0, CELL_NORMAL);
-	if (ot->n_left > 0) {
+	if (ot->has_unknown_run) {
+		strbuf_put(sb, "another account's run may be unfinished");
+		li->text_style = CELL_DEGRADED;
+	} else if (ot->n_left > 0) {
 		strbuf_printf(sb, "%zu leftover: %s", ot->n_left, ot->left);
 		li->count_style = li->text_style = CELL_DEGRADED;
 	} else if (ot->n_unused > 0) {

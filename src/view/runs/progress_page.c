@@ -301,6 +301,22 @@ static void put_cancel_reason(struct page *pg, const struct run *run, const char
 		}
 }
 
+static void put_retirement(struct view *view, const struct run *run)
+{
+	const char *last = behaviour_of(view->cl)->keeps_registrations
+		? "unregister it there"
+		: "open its line in view 1 to forget it";
+
+	for (size_t i = 0; i < view->cl->n_brokers; i++) {
+		const struct broker *br = view->cl->brokers[i];
+
+		if (br->up && run_has_emptied(run, br))
+			page_printf(&view->page, "RETIRE", CELL_NORMAL,
+				"Check in view 3 that broker %d is safe to stop. Stop it, then %s.",
+				br->id, last);
+	}
+}
+
 static void put_result(struct view *view, const struct run *run)
 {
 	struct page *pg = &view->page;
@@ -320,6 +336,7 @@ static void put_result(struct view *view, const struct run *run)
 	put_errors(view, run);
 	run_put_unmet(pg, run, view->cl);
 	page_text(pg, "THROTTLE", restore_text(run, pg->text), CELL_NORMAL);
+	put_retirement(view, run);
 	page_text(pg, "NEXT",
 		view_advice(view,
 			"{Copy-summary} to copy a summary for the ticket, or {report} to read and "
@@ -345,8 +362,6 @@ static void put_log(struct view *view, const struct run_entry *entry)
 		run->user ? run->user : "?", run->host ? run->host : "?");
 	if (entry->held == HELD_BY_OTHER && entry->holder)
 		page_printf(pg, "", CELL_DIM, "Driver: %s.", entry->holder);
-	if (run_entry_is_open(entry))
-		page_text(pg, "", "Press 7 to make another plan.", CELL_DIM);
 }
 
 static void put_state(struct view *view, const struct run_entry *entry)

@@ -502,6 +502,38 @@ static void put_cordons(struct run_reporter *rp)
 		put_cordon(rp, cluster_broker_find(rp->cl, emptier->brokers.v[0]), emptier->dir);
 }
 
+bool run_has_emptied(const struct run *run, const struct broker *br)
+{
+	const struct ids *drained = &run->goal.drained;
+
+	if (!br || br->replicas > 0 || !run->ended_at.ms || run->is_goal_missed)
+		return false;
+	return ids_has(drained->v, drained->n, br->id);
+}
+
+static void put_retirement(struct run_reporter *rp, const struct broker *br)
+{
+	if (!run_has_emptied(rp->run, br))
+		return;
+	begin_section(rp, arena_printf(rp->ar, "To retire broker %d", br->id));
+	if (br->up) {
+		put_line(rp,
+			arena_printf(
+				rp->ar, "  kafops safe-to-stop%s %d", rp->options.cluster, br->id));
+		put(rp, "", "If that says SAFE, stop the broker.");
+	}
+	if (!behaviour_of(rp->cl)->keeps_registrations) {
+		put(rp, "",
+			"Kafka forgets a stopped broker. An open console counts it as down, until "
+			"you open its line in view 1 and choose Forget.");
+		return;
+	}
+	put(rp, "", "A stopped broker counts as down, until you unregister it:");
+	put_line(rp,
+		arena_printf(rp->ar, "  kafops unregister%s --operate --execute %d",
+			rp->options.cluster, br->id));
+}
+
 static void put_next_step(struct run_reporter *rp)
 {
 	const struct run *run = rp->run;
@@ -547,6 +579,8 @@ void run_report(const struct run_entry *entry, struct run_options options, const
 	put_timeline(&rp);
 	put_commands(&rp);
 	put_cordons(&rp);
+	for (size_t i = 0; cl && i < cl->n_brokers; i++)
+		put_retirement(&rp, cl->brokers[i]);
 	put_next_step(&rp);
 	arena_free(&rp.ar);
 }

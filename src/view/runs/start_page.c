@@ -281,8 +281,9 @@ static void put_confirmation(struct view *view, bool has_errors)
 	if (run_form->run && !has_errors)
 		page_printf(pg, "", CELL_HEADING, "This starts a run of %s in cluster %s.",
 			view_counted(view, run_form->run->n_parts, "partition"), run_form->cluster);
-	if (run_form->run && !has_errors)
-		page_text(pg, "", run_form->lifetime, CELL_NORMAL);
+	if (run_form->run && !has_errors && run_form->lifetime)
+		page_printf(pg, "", CELL_NORMAL, "%s %s can steer it.", run_form->lifetime,
+			run_form->has_own_folder ? "Only you" : "Users of its folder");
 	put_text(view, true,
 		(struct form_field){ .id = TEXT_CONFIRM,
 			.label = "Confirm",

@@ -649,8 +649,9 @@ static void an_edit_and_its_inverse_restore_a_list_exactly(void **state)
 
 static struct command *throttle_move(struct gate_bench *be, int64_t rate, struct err *err)
 {
-	return command_throttle_move(
-		facts(be).cl, (struct replica_name){ "orders", 0, BROKER_NONE }, rate, err);
+	return command_throttle_moves(facts(be).cl,
+		&(struct replica_name){ "orders", 0, BROKER_NONE }, 1,
+		(struct move_rates){ rate, rate }, err);
 }
 
 static void a_foreign_move_gets_its_rates_and_no_new_leader_throttle(void **state)

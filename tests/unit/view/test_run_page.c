@@ -16,7 +16,6 @@ static void a_stuck_run_says_so_first_and_names_the_remedy(void **state)
 static void a_run_says_what_it_needs(void **state)
 {
 	start_run();
-	assert_shows(&progress_page, "Press 7 to make another plan");
 	status.blocker = "Broker 7 is down.";
 	assert_shows(&progress_page, "WHY Broker 7 is down.");
 	assert_shows(&move_list, "Broker 7 is down.");

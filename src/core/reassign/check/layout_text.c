@@ -268,6 +268,45 @@ static void put_max_bytes(
 		strbuf_put(out, ". Raise it, or plan again after the run.");
 }
 
+/* The topic that adds most to the broker's surplus of leaders, or to its lack of them. */
+static const char *lopsided_topic(const struct plan_layout *lay)
+{
+	const struct uneven_case *it = &lay->worst;
+	const struct layout_topic *worst = it->gauge.topic;
+	double most = 0;
+
+	for (size_t t = 0; !it->gauge.topic && t < lay->n_topics; t++) {
+		const struct layout_topic *topic = &lay->topics[t];
+		double surplus = -(double)topic->n_parts / MAX(lay->n_members[LAYOUT_AFTER], 1);
+
+		for (size_t i = 0; i < topic->n_parts; i++) {
+			struct replica_list list = topic->parts[i].lists[LAYOUT_AFTER];
+
+			surplus += list.n > 0 && list.v[0].node == it->place;
+		}
+		double gap = it->is_high ? surplus : -surplus;
+
+		if (!worst || gap > most) {
+			worst = topic;
+			most = gap;
+		}
+	}
+	return worst ? worst->name : "";
+}
+
+static void put_topic_plan(struct strbuf *out, const struct plan_layout *lay)
+{
+	const char *topic = lopsided_topic(lay);
+
+	if (lay->goal && lay->goal->had_selection)
+		strbuf_printf(out, " Move replicas of topic %s by hand.", topic);
+	else if (lay->fa->is_in_form)
+		strbuf_printf(out, " To even it out, select only topic %s for this goal.", topic);
+	else
+		strbuf_printf(out, " To even it out, plan --rebalance --topic %s%s", topic,
+			lay->is_past ? "." : " afterwards.");
+}
+
 static void put_no_replica(struct strbuf *out, const struct plan_layout *lay)
 {
 	const struct uneven_case *it = &lay->worst;
@@ -290,7 +329,7 @@ static void put_no_replica(struct strbuf *out, const struct plan_layout *lay)
 	else
 		strbuf_put(out, " It has too few replicas of the partitions of busier leaders.");
 	if (lay->is_balance)
-		strbuf_put(out, " Move such replicas by hand.");
+		put_topic_plan(out, lay);
 	else
 		strbuf_printf(out, " To move replicas too, %s.",
 			term(lay, "plan --rebalance", "use the goal Balance the cluster"));

@@ -39,6 +39,22 @@ static bool has_new_replica(const struct run_part *part, const struct partition 
 	return false;
 }
 
+bool run_part_lacks_order(const struct run_part *part, const struct cluster *cl)
+{
+	const struct partition *pt = part_lookup(cl, &part->target);
+
+	if (part->state != PART_FAILED || !part->is_cancel_ordered || !pt ||
+		partition_is_moving(pt))
+		return false;
+	if (identity_differs(
+		    &part->identity, &cluster_topic_find(cl, part->target.topic)->identity))
+		return false;
+	bool has_originals =
+		pt->n_replicas == part->original.n_replicas && !has_new_replica(part, pt);
+
+	return has_originals && !part_is_at(pt, &part->original) && !part_is_at(pt, &part->target);
+}
+
 static bool names_log_dir(const struct plan_entry *entry)
 {
 	for (size_t i = 0; i < entry->n_replicas; i++)

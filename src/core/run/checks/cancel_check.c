@@ -123,6 +123,29 @@ static void check_originals(
 	ids_fini(&serving);
 }
 
+/* Kafka's cancel can change the order, and Kafka refuses each new list with a cordoned broker. */
+static void check_cordons(
+	struct plan *out, const struct plan_entry *entry, const struct cluster *cl)
+{
+	int32_t left[REPLICAS_MAX];
+	size_t n_left = partition_origin(part_lookup(cl, entry), left);
+
+	if (ids_same(left, n_left, entry->replicas, entry->n_replicas))
+		return;
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		const struct broker *br = cluster_broker_find(cl, entry->replicas[i]);
+
+		if (!br || !disks_are_cordoned(br->disks))
+			continue;
+		plan_report(out, entry, SEVERITY_WARNING, "order-cordoned",
+			"Broker %d is cordoned, so kafops can't restore the order %s after the "
+			"cancel. Lift the cordon first, or lift it later and repeat the cancel.",
+			br->id, ids_text(entry->replicas, entry->n_replicas, out->ar))
+			->broker = br->id;
+		return;
+	}
+}
+
 static void check_dirs(struct plan *out, const struct plan_entry *entry, const struct cluster *cl)
 {
 	const struct partition *pt = part_lookup(cl, entry);
@@ -184,6 +207,7 @@ static void check_partition(struct plan *out, const struct plan_entry *entry,
 	}
 	if (partition_is_moving(pt)) {
 		check_originals(out, entry, cl);
+		check_cordons(out, entry, cl);
 		add_keepers(keepers, cl, pt);
 	}
 	check_dirs(out, entry, cl);
