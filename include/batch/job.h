@@ -181,6 +181,7 @@ void batch_warn_unreadable(struct batch_job *job, const struct topic *tp);
 
 /* Warns of throttles whose use is unknown, and of configs that may hide more. */
 void batch_warn_throttles(struct batch_job *job, const struct throttles *all);
+void batch_warn_unused_sizes(struct batch_job *job);
 /* Warns about each run file that can't be read, because its run may be open. */
 void batch_warn_ignored_runs(struct batch_job *job);
 

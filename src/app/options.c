@@ -533,6 +533,8 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
 	if (id == OPT_GROUP && opt->value[id] != NULL && options_names_one_group(opt))
 		return err_set(err, ERR_USAGE, "--group is given twice, but %s takes one group. Write one command for each group", opt->command);
+	if (id == OPT_PARTITION && opt->value[id] != NULL)
+		return err_set(err, ERR_USAGE, "--partition is given twice; put a comma between the numbers");
 	if ((id == OPT_TOPIC || id == OPT_GROUP) && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice; put a comma between patterns", rows[id].name);
 	if (is_given_once(&rows[id]) && id != OPT_ACCEPT && opt->value[id] != NULL)

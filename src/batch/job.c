@@ -500,6 +500,20 @@ static void warn_unread_configs(struct batch_job *job)
 			batch_warn(job, "/config/topics/%s can't be read: %s", cl->topics[i]->name, why_text(cl->topics[i]->config_why));
 }
 
+/* A typing error would turn the alarm off. */
+void batch_warn_unused_sizes(struct batch_job *job)
+{
+	for (size_t i = 0; i < job->cl->n_dir_sizes; i++) {
+		const struct dir_size *size = &job->cl->dir_sizes[i];
+
+		if (!cluster_may_use_size(job->cl, size))
+			batch_warn(job,
+				"the size for %d:%s isn't used, because there is no such log dir. "
+				"Correct --log-dir-size or the profile",
+				size->broker, size->path ? size->path : "");
+	}
+}
+
 void batch_warn_throttles(struct batch_job *job, const struct throttles *all)
 {
 	for (size_t i = 0; i < all->n; i++) {

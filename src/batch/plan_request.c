@@ -115,6 +115,10 @@ static bool parse_goal(
 		arg = opt->factor;
 	bool demotes_dir = source == GOAL_DEMOTE && strchr(arg, ':');
 
+	if (demotes_dir && strchr(arg, ','))
+		return err_set(err, ERR_USAGE,
+			"--demote takes several brokers, but only one log dir. Make a plan for "
+			"each log dir");
 	if (!goal_parse(goal, demotes_dir ? GOAL_DRAIN_DIR : source, arg, rq->plan->ar, err))
 		return err_wrap(err, "--%s %s", goal_name(source), STR_QUOTE(arg, 40));
 	if (demotes_dir) {

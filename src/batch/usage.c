@@ -60,7 +60,9 @@ static void put_examples(FILE *out, size_t at)
 {
 	fputs("Examples\n", out);
 	for (; at < ROWS && rows[at].line; at++) {
-		fprintf(out, "  # %s\n  ", rows[at].text);
+		if (at > 0) /* the lines of the usage explain the first example */
+			fprintf(out, "  # %s\n", rows[at].text);
+		fputs("  ", out);
 		for (const char *p = rows[at].line; *p; p++) {
 			if (*p == '\n')
 				fprintf(out, " \\\n%*s", TEXT_INDENT, "");

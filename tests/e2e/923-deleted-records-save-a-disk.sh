@@ -35,7 +35,7 @@ batch status --sample 10s "${sizes[@]}" >answer.log
 head -n 12 answer.log | diag
 advice=$(tr -s ' \n' ' ' <answer.log | grep -o 'kafops delete-records .* --topic clicks --all')
 ok 'the advice offers to delete records, after the move that keeps them' \
-    grep -qE 'To move .* If that is too slow, delete records of clicks' <(tr -s ' \n' ' ' <answer.log)
+    grep -qE 'To move .* If that is too slow, .* delete its records' <(tr -s ' \n' ' ' <answer.log)
 must run_line "$advice"
 before=$(used_bytes)
 ok 'its options work as printed' run_line "$advice $(grep -o -- '--operate --execute.*' followed.log)"

@@ -37,7 +37,7 @@ done
 state kraft leaderless
 console_start --bootstrap-server "$address"
 keys 1
-ok 'the overview names the broker' wait_text -E 'Start brokers 4, .*keep their data'
+ok 'the overview names the broker' wait_text -E '1. Start broker 4, and keep its data'
 ok '... and holds the eligible replica back' screen_has "Don't start broker 3 yet"
 keys 2
 ok '... the topics are listed' wait_text t2

@@ -77,7 +77,7 @@ prepare()
     chmod 700 "$home/kafops"
     echo kraft movable >"$home/state"
     [[ $1 != *unregister* ]] || echo fenced >>"$home/state"
-    [[ ! $1 =~ group|transactions|configs|--sample ]] || echo groups configurable >>"$home/state"
+    [[ ! $1 =~ group|transactions|configs|delete-records|--sample ]] || echo groups configurable >>"$home/state"
     [[ $1 != *status*group* ]] || echo caught-up >>"$home/state"
     LD_PRELOAD='' "$top_srcdir/tests/peer/cluster.py" "$home" orders,tmp.a,tmp.b,web.clicks &
     brokers=$!

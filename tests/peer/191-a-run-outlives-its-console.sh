@@ -93,11 +93,13 @@ poll has_no_run_process
 
 open_console
 begin third
-keys 2 /thi C-c
+keys 2 /thi && send C-c
 ok 'Ctrl-C cancels a filter, and the console stays' wait_text -E '^. *fourth '
-keys : C-c a C-c
-ok '... and likewise a command and a menu' wait_text 'q back'
-keys /thi && send C-c C-c
+for key in : a; do
+    keys $key && wait_gone 'q back' && send C-c
+    ok "... and likewise what $key opens" wait_text 'q back'
+done
+send C-c
 ok 'Ctrl-C outside a prompt ends the console' ended_with 130
 ok '... and leaves its run running' has_state third running
 ok '... and says how to stop it' stderr_has '--stop'

@@ -41,6 +41,8 @@ is '... and for each disk, when it gets how much' \
 is '... and sends nothing' "$(requests delete-records)" 0
 is 'an age keeps the newer records' "$(preview '.target | . >= 39 and . < 70' --topic t --older-than 1min)" '0 [true,true]'
 is 'an age without a unit is wrong usage' "$(preview . --topic t --older-than 7 | cut -c1)" 2
+is '... and one that could be a month' "$(preview . --topic t --older-than 1M | cut -c1)" 2
+is '... and a second --partition' "$(preview . --topic t --all --partition 0 --partition 1 | cut -c1)" 2
 is 'so are two targets' "$(preview . --topic t --all --to-offset 3 | cut -c1)" 2
 is 'a wrong count is refused' "$(preview .action --topic t --all --operate --execute --expect-count 2 | cut -c1)" 3
 
@@ -92,6 +94,9 @@ fresh
 inject '{request: "delete-records", executed: true, drop: true, broker: 2}'
 is 'without an answer, the start shows the outcome' "$(execute .action --topic t --all)" '0 ["deleted","deleted"]'
 fresh
+inject '{request: "delete-records", broker: 1, fail: 7}'
+is "a time-out isn't called a deletion" "$(execute .action --topic t --all)" '5 ["unknown","deleted"]'
+fresh
 inject '{request: "delete-records", fail: 29}'
 is 'a missing right fails' "$(execute .action --topic t --all)" '1 ["failed","failed"]'
 ok '... and is named' warns 'the ACL for DELETE'
@@ -111,6 +116,16 @@ truncate -s 1G "$scratch/huge.json"
 preview . --offset-json-file "$scratch/huge.json" >/dev/null
 ok 'a huge file is refused' warns 'the limit for an input file'
 
+# ---- the console ----
+
+fresh
+console_start --bootstrap-server "$address" "${profile[@]}" --operate --view dirs
+keys : dirs Enter && go_down_to '3 ' && keys Enter
+wait_text '2 replicas' && go_down_to 't '
+keys X && answer 40
+ok 'X works on a replica of a log dir' wait_text 'Delete 80 records of 1 topic'
+terminals_stop
+
 # ---- readers ----
 
 readonly running='members: {m: {partitions: {t: [0]}}}'
@@ -123,6 +138,11 @@ is 'a group that is past the new start needs none' "$(execute .unread_by --topic
 fresh "{groups: {audit: {offsets: {t: {\"0\": 97}}, $running}}}"
 inject '{request: "commits", after: 2, times: 1, then: {groups: {audit: {offsets: {t: {"0": 110}}}}, topics: {t: {partitions: {"0": {end: 120}}}}}}'
 is 'a running group gets time to commit, and newer records stay' "$(execute .target --topic t --partition 0 --all)" '0 [100]'
+
+fresh "{groups: {audit: {offsets: {t: {\"0\": 97, \"1\": 100}}, $running}}}"
+inject "{request: \"commits\", after: 2, times: 1, then: ({groups: {audit: {offsets: {t: {\"0\": 100}}}}} * $(first '{leader: -1}'))}"
+execute .action --topic t --all >"$scratch/actions"
+ok 'a partition that goes offline meanwhile is not called empty' grep -q '^[35] .*"\(refused\|unknown\)"' "$scratch/actions"
 
 fresh "{groups: {audit: {offsets: {t: {\"0\": 97}}, $running}}} * $(first '{producers: {"7": {start: 90}}}')"
 is 'after that time, a group that stands still needs consent, and an open transaction is named' \

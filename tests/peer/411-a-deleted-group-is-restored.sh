@@ -62,7 +62,11 @@ is 'a streams group is restored' "$(undo "$(last_id)") $(offsets)" "0 [\"reset\"
 fresh '{groups: {"a.b": {type: "share"}}, topics: {__share_group_state: {partitions: {"0": {replicas: [1, 2, 3]}}}}}'
 is 'a share group is deleted' "$(remove a.b)" '0 ["deleted",null]'
 ok '... with a warning' warns "can't restore a share group"
-is '... and its undo creates no consumer group' "$(undo "$(last_id)" | cut -c1) $(offsets)" '3 0 [["a_b",5]]'
+id=$(last_id)
+fresh '{groups: {"a.b": {type: "share"}}}'
+alone delete --group a.b --operate --execute >"$scratch/answer.log" 2>&1
+is '... and without the offer of an undo' "$? $(grep -c -e --undo "$scratch/answer.log")" '0 0'
+is '... and its undo creates no consumer group' "$(undo "$id" | cut -c1) $(offsets)" '3 0 [["a_b",5]]'
 
 fresh '{groups: {legacy: {offsets: {old: {"0": 100}}}}}'
 alone delete --topic old --operate --execute --expect-count 1 --expect-cluster scripted >"$scratch/answer.log" 2>&1

@@ -31,7 +31,8 @@ begin()
 note_outage()
 {
     local n
-    n=$(alone describe --unavailable-partitions --json 2>/dev/null | jq '.items | length')
+    n=$(alone describe --unavailable-partitions --json 2>/dev/null | jq -e '.items | length') ||
+        script_fails 'describe has no answer'
     outage=$((n > outage ? n : outage))
 }
 
@@ -79,6 +80,7 @@ for ((i = 0; i < ${#faults[@]}; i++)); do
         is '... which make the cluster healthy' "$(answer_of .items[0].level status | cut -c1)" 0
         play "${pair[@]}" "${steps[1]}" "${steps[0]}"
         ok "... with $printed partitions offline, against $outage in the other order" test "$printed" -le "$outage"
+        [ "${pair[*]}" != 'dead-broker failed-dir' ] || is '... which is the worse order' "$printed $outage" '2 5'
     done
 done
 

@@ -30,6 +30,7 @@ is "Kafka's line changes the rate between log dirs" \
     "$(repeat "${execute[@]}" --replica-alter-log-dirs-throttle 50MB) $(rates)" "$copying"' 0 ["50000000","50000"]'
 is '... and that between brokers' \
     "$(repeat "${execute[@]}" --throttle 2MB --expect-partitions 3) $(rates)" "$copying"' 0 ["50000000","2000000"]'
+is '... but not with the count of a larger plan' "$(repeat "${execute[@]}" --throttle 3MB --expect-partitions 9 | cut -c1)" 3
 is '... and may be repeated' "$(repeat "${execute[@]}" --throttle 2MB)" "$copying"
 is 'no move was sent' "$(requests 'reassign\b')" 0
 is 'the journal has both changes' "$(alone journal | grep -c 'intent  *set-throttles')" 2

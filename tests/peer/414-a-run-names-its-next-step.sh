@@ -48,6 +48,9 @@ is '--demote moves only the leaders of that log dir' "$? $(replicas)" '0 0 [[1,2
 say plan --demote 1:/f
 ok '... and names an unknown log dir' warns 'Broker 1 has no log dir /f'
 
+say dirs --log-dir-size 1:/f=1GB
+ok '... as dirs does for a size' warns "the size for 1:/f isn't used"
+
 # ---- a cancel ----
 
 fresh '{ends_moves: false, brokers: {"3": {cordoned: true}}, topics: {t: {partitions: {"0": {replicas: [3, 1]}}}}}'

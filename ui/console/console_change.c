@@ -432,7 +432,8 @@ static void say_result(struct console *co, const char *text, bool is_bad)
 {
 	const struct command *cm = co->world.op.change->cm;
 	const char *leftover = change_leftover_groups(co->world.op.change);
-	bool has_advice = cm->ops->afterwards != NULL && !console_is_confirming(co);
+	bool lacks_undo = cm->ops->journals_offsets && !command_has_undo(cm);
+	bool has_advice = cm->ops->afterwards != NULL && !lacks_undo && !console_is_confirming(co);
 
 	if (!is_bad && leftover)
 		console_say(co, false, "%s. %s {Groups} to delete them.", text, leftover);

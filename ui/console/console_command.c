@@ -41,10 +41,24 @@ static bool find_broker(const struct console *co, struct command_subject *subjec
 }
 
 /* The opened topic, else the topic under the cursor. */
+static const char *topic_on_view(const struct console *co)
+{
+	struct view *view = screens_top(&co->st)->view;
+	const char *key = cursor_key(co);
+	struct row_place place;
+	struct item it;
+
+	if (console_where(co) & IN_TOPIC)
+		return view->arg;
+	if (!(console_where(co) & IN_DIR))
+		return key;
+	return key && view_item(view, key, &it) && view->type->place(&it, &place) ? place.topic
+										  : NULL;
+}
+
 static bool find_topic(const struct console *co, struct command_subject *subject)
 {
-	const char *name =
-		console_where(co) & IN_TOPIC ? screens_top(&co->st)->view->arg : cursor_key(co);
+	const char *name = topic_on_view(co);
 
 	subject->topic = name != NULL ? cluster_topic_find(session_cluster(co->ss), name) : NULL;
 	subject->by_hand = subject->is_under_cursor = true;

@@ -263,6 +263,7 @@ void command_keep_group(struct command *cm, const char *group);
 void command_address(struct command *cm, const struct cluster *cl);
 bool command_has_topic(const struct command *cm, const char *topic);
 bool command_has_settings(const struct command *cm);
+bool command_has_undo(const struct command *cm);
 /* By broker, with BROKER_NONE last; then by topic, partition, setting and consumer group. */
 int command_item_cmp(const void *a, const void *b);
 /* `state` is ITEM_EXCLUDED or ITEM_NOT_NEEDED. The strings must live as long as the command. */

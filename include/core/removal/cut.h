@@ -12,10 +12,12 @@ struct cut_target {
 	int64_t n; /* the age in milliseconds, or the offset */
 };
 
+/* Refuses a time whose unit is missing or unclear. */
+bool cut_check_age(const char *text, struct err *err);
 /* For the console: all, 7d or 1200. A bare number is an offset. */
 bool cut_parse(const char *text, struct cut_target *out, struct err *err);
 
-/* The offsets are fixed once, so that no later record is deleted. Until then, they are -1. */
+/* The offsets are read only once, so that no later record is deleted. Until then, they are -1. */
 struct record_cut {
 	struct cut_target target;
 	wall_ms dated_before; /* of CUT_OLDER */

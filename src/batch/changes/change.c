@@ -155,7 +155,9 @@ static bool await_check(struct batch_change *bc)
 	while (operate_is_preparing(bc->op) && !job->loop.signal) {
 		if (bc->op->step == FLOW_SELECTED && bc->cm->ops->awaits_clients &&
 			!has_announced) {
-			batch_say("Waiting up to 10 s for running groups and open transactions.");
+			batch_say(arena_printf(job->ar,
+				"Waiting up to %s for running groups and open transactions.",
+				UNITS_DUR(SETTLING_MS)));
 			has_announced = true;
 		}
 		wait_a_turn(bc);
@@ -487,11 +489,10 @@ static void offer_undo(const struct batch_change *bc)
 {
 	struct batch_job *job = bc->job;
 	const struct command *cm = bc->cm;
-	bool has_undo = cm->ops->inverse && !cm->is_undo;
 	bool may_have_changed = job->sent_id != 0 && command_totals(cm).n_refused < cm->n_items;
 	char id[RECORD_ID_MAX];
 
-	if (!has_undo || !may_have_changed)
+	if (!command_has_undo(cm) || !may_have_changed)
 		return;
 	const char *command = job->command->change->undo_command;
 	const char *undo = arena_printf(cm->text, "kafops %s%s --undo %s",

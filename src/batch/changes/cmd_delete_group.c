@@ -8,9 +8,8 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 
 	if (opt->topic_pattern || opt->exclude_topic || opt->exclude_internal)
 		return err_set(err, ERR_USAGE,
-			"--group deletes a whole group, so remove the options for topics. To "
-			"remove "
-			"the group's offsets of one topic, use kafops reset-offsets "
+			"--group deletes a whole group, so remove the options for topics. "
+			"To remove the group's offsets of one topic, use kafops reset-offsets "
 			"--delete-offsets");
 	if (opt->wait || opt->value[OPT_FOR])
 		return err_set(

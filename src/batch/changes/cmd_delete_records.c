@@ -32,15 +32,12 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 			"--offset-json-file lists the partitions. Remove --topic and --partition");
 	if (!opt->offsets_file && !opt->topic_pattern)
 		return err_set(err, ERR_USAGE, "which topics? Write --topic PATTERN");
-	/* Elsewhere a bare number is seconds, but here it would delete almost all records. */
-	if (age && strspn(age, "0123456789., \t") == strlen(age))
-		return err_set(err, ERR_USAGE, "--older-than %s has no unit. Write 12h or 7d",
-			STR_QUOTE(age, 40));
+	if (age && !cut_check_age(age, err))
+		return err_wrap(err, "--older-than");
 	if (opt->execute && !opt->expect_count)
 		return err_set(err, ERR_USAGE,
-			"--execute needs --expect-count N, the number of topics. To see the "
-			"number, "
-			"run delete-records without --execute");
+			"--execute needs --expect-count N, the number of topics. "
+			"To see the number, run delete-records without --execute");
 	return true;
 }
 
@@ -95,13 +92,13 @@ static void draft(struct batch_change *bc)
 	struct batch_job *job = bc->job;
 	const struct cut_rows *rows = &job->cuts->rows;
 	struct command_facts fa = operate_facts(bc->op);
+	bool names_one_topic =
+		rows->n > 0 && str_same(rows->v[0].topic, rows->v[rows->n - 1].topic);
 
 	bc->cm = command_new(&command_delete_records);
 	bc->cm->pattern = job->opt->topic_pattern;
 	for (size_t i = 0; i < rows->n; i++) {
-		bool is_alone = str_same(rows->v[0].topic, rows->v[rows->n - 1].topic);
-
-		command_add_cut(bc->cm, &fa, rows->v[i], is_alone);
+		command_add_cut(bc->cm, &fa, rows->v[i], names_one_topic);
 	}
 	for (size_t i = 0; job->pattern && i < job->cl->n_topics; i++) {
 		struct command_subject subject = { .topic = job->cl->topics[i] };

@@ -196,6 +196,7 @@ static void run(struct batch_job *job)
 	struct ids named = named_brokers(job);
 
 	batch_warn_data_loss(job);
+	batch_warn_unused_sizes(job);
 	for (size_t i = 0; i < job->cl->n_brokers; i++) {
 		const struct broker *br = job->cl->brokers[i];
 

@@ -171,7 +171,7 @@ static void list_moves(struct batch_job *job)
 		batch_note(job, "for measured rates and stalled copies, add " MOVE_SAMPLE_OPTION);
 	if (throttles.has_unknown_run)
 		batch_note(job, TEXT_UNKNOWN_RUN);
-	else if (throttles.n_leftover > 0)
+	if (throttles.n_leftover > 0)
 		batch_note(
 			job, "leftover throttles can slow down replication: see kafops throttles");
 	if (has_leftover_replicas(job->cl))

@@ -228,20 +228,6 @@ static void read_duties(struct batch_job *job)
 		batch_warn(job, "%s", job->world.facts.duties->gap);
 }
 
-/* A typing error would turn the alarm off. */
-static void warn_of_unused_sizes(struct batch_job *job)
-{
-	for (size_t i = 0; i < job->cl->n_dir_sizes; i++) {
-		const struct dir_size *size = &job->cl->dir_sizes[i];
-
-		if (!cluster_may_use_size(job->cl, size))
-			batch_warn(job,
-				"the size for %d:%s isn't used, because there is no such log dir. "
-				"Correct --log-dir-size or the profile",
-				size->broker, size->path ? size->path : "");
-	}
-}
-
 static void warn_if_above(struct batch_job *job, enum health_kind kind, size_t n, const char *noun)
 {
 	const struct thresholds *th = &job->opt->thresholds;
@@ -323,7 +309,7 @@ static void run(struct batch_job *job)
 	if (job->cl && job->opt->sample > 0)
 		await_whole_view(job);
 	if (job->cl) {
-		warn_of_unused_sizes(job);
+		batch_warn_unused_sizes(job);
 		warn_of_high_counts(job);
 		warn_of_unknown_sizes(job);
 	}

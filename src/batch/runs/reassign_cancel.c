@@ -136,7 +136,8 @@ static struct plan *plan_lost_orders(struct reassign *re)
 /* Takes the plan. */
 static int restore_orders(struct reassign *re, struct plan *lost)
 {
-	batch_note(re->job, "An earlier cancel has left %s in another order. This restores it.",
+	batch_note(re->job,
+		"An earlier cancel changed the replica order of %s. This command restores it.",
 		str_counted(re->ar, lost->n, "partition"));
 	plan_free(&re->plan);
 	re->plan = re->job->plan->plan = lost;

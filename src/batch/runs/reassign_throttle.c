@@ -91,8 +91,7 @@ static void conclude(struct batch_change *bc)
 	if (command_totals(bc->cm).n[ITEM_DONE] > 0)
 		batch_note(bc->job,
 			"The moves continue under the new throttle, which stays after their end. "
-			"To "
-			"review it: %s",
+			"To review it: %s",
 			reassign_other_command(bc->job->reassign, "throttles"));
 }
 
@@ -110,8 +109,14 @@ int reassign_throttle(struct reassign *re)
 		.between_brokers = opt->value[OPT_THROTTLE] ? opt->plan.throttle : -1,
 		.between_dirs = opt->value[OPT_DIR_THROTTLE] ? opt->plan.dir_throttle : -1,
 	};
-	struct move_names moves = moves_of_plan(re);
 	struct err err = { 0 };
+
+	/* The count of the first call is still right, although some moves have ended since. */
+	if (opt->expect_partitions > (int64_t)re->plan->n)
+		return reassign_refuse(re, "--expect-partitions is %lld, but the plan has %s.",
+			(long long)opt->expect_partitions,
+			str_counted(re->ar, re->plan->n, "partition"));
+	struct move_names moves = moves_of_plan(re);
 
 	for (size_t i = 0, at = 0; i < re->plan->n; i++) {
 		const struct plan_entry *entry = &re->plan->v[i];

@@ -73,6 +73,17 @@ static bool add_change(
 	return true;
 }
 
+bool command_has_undo(const struct command *cm)
+{
+	if (!cm->ops->journals_offsets)
+		return cm->ops->inverse && !cm->is_undo;
+	/* Only the offsets of a share group have a setting. */
+	for (size_t i = 0; i < cm->n_items; i++)
+		if (cm->items[i].n_offsets > 0 && !cm->items[i].offsets->setting)
+			return true;
+	return false;
+}
+
 struct command *command_undo(const struct command_ops *inverse, const struct record *const *records,
 	size_t n, uint64_t id, const struct cluster *cl, struct err *err)
 {
@@ -87,8 +98,8 @@ struct command *command_undo(const struct command_ops *inverse, const struct rec
 		is_ok = add_change(cm, cl, change, err);
 	if (is_ok && change && cm->n_items + cm->n_left_out == 0 &&
 		record_ops(change)->journals_offsets)
-		is_ok = err_set(
-			err, ERR_NOT_FOUND, "That change has deleted no group with offsets.");
+		is_ok = err_set(err, ERR_NOT_FOUND,
+			"That change deleted no offsets, so there is nothing to restore.");
 	joined_fini(&all);
 	if (is_ok && cm->n_items + cm->n_left_out == 0)
 		is_ok = err_set(err, ERR_NOT_FOUND,

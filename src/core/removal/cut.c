@@ -10,6 +10,20 @@
 #include "core/traffic/answers.h"
 #include "removal_parts.h"
 
+/* Elsewhere a bare number is seconds, and 1m is a minute. Here, that would delete almost all. */
+bool cut_check_age(const char *text, struct err *err)
+{
+	const char *unit = text + strspn(text, "0123456789., \t");
+
+	if (!*unit)
+		return err_set(
+			err, ERR_USAGE, "%s has no unit. Write 12h or 7d", STR_QUOTE(text, 40));
+	if (typed_is(unit, SIZE_MAX, "m"))
+		return err_set(err, ERR_USAGE, "%s could be minutes or months. Write 30min or 30d",
+			STR_QUOTE(text, 40));
+	return true;
+}
+
 bool cut_parse(const char *text, struct cut_target *out, struct err *err)
 {
 	char word[64] = "";
@@ -25,7 +39,7 @@ bool cut_parse(const char *text, struct cut_target *out, struct err *err)
 		return true;
 	out->kind = has_unit ? CUT_OLDER : CUT_BEFORE_OFFSET;
 	if (fits && has_unit && units_parse_dur(word, &out->n))
-		return true;
+		return cut_check_age(word, err);
 	if (fits && !has_unit && str_to_i64(word, 0, OFFSET_MAX, &out->n))
 		return true;
 	return err_set(err, ERR_USAGE, "Type all, an age such as 7d, or an offset.");

@@ -215,7 +215,7 @@ static void push_first(struct view *vm, const struct record *re)
 	push_head(vm, re);
 	push_findings(vm, re);
 	if (re->phase == RECORD_INTENT && record_ops(re)->journals_offsets)
-		page_printf(&vm->page, "Undo", CELL_NORMAL, "kafops reset-offsets --undo %016llx --group NAME", (unsigned long long)re->id);
+		page_printf(&vm->page, "Undo", CELL_NORMAL, "kafops reset-offsets --undo %016llx", (unsigned long long)re->id);
 	if (open != NULL)
 		push_open(vm, open, vm->journal);
 	else if (has_lost_answer(vm->journal, re->id))

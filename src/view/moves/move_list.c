@@ -358,7 +358,7 @@ static void describe_request_node(struct view *view)
 
 static void put_foot(struct view *view, size_t n, const char *noun, const char *advice)
 {
-	if (n > 0)
+	if (n > 0 && view->n_foot < VIEW_FOOT_MAX)
 		view->foot[view->n_foot++] = cell_of(CELL_DEGRADED,
 			view_advice(view, "%s %s", view_counted(view, n, noun), advice));
 }
@@ -373,9 +373,8 @@ static void describe_leftovers(struct view *view)
 			n_replicas += problems_at(view->world->problems, i)->n_own;
 	if (throttles->has_unknown_run)
 		view->foot[view->n_foot++] = cell_of(CELL_DEGRADED, TEXT_UNKNOWN_RUN);
-	else
-		put_foot(view, throttles->n_leftover, "leftover throttle",
-			"can slow down replication. {Leftover-throttles} to review and clear.");
+	put_foot(view, throttles->n_leftover, "leftover throttle",
+		"can slow down replication. {Leftover-throttles} to review and clear.");
 	put_foot(view, n_replicas, "leftover replica",
 		"on disk. {Leftover-replicas} to see how to free the space.");
 }

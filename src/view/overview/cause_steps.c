@@ -33,7 +33,7 @@ static struct ids brokers_of(const struct step_writer *sw, enum step_kind kind)
 	return brokers;
 }
 
-/* The causes are sorted by their hurt, so the broker that most partitions need is first. */
+/* The causes are sorted, so the broker that most partitions need is first. */
 static void add_for_brokers(struct step_writer *sw, enum step_kind kind)
 {
 	struct arena *ar = sw->wr->ar;

@@ -146,7 +146,10 @@ static void advise_start(struct cause_text *text, const struct cause_writer *wr,
 	text->step = unusual_start(wr, br);
 	if (text->step)
 		return;
-	text->kind = STEP_START;
+	bool may_be_retired = br->replicas == 0 && cluster_counts_are_whole(wr->cl) &&
+		!cause->move && !cause->is_lost_controller;
+
+	text->kind = may_be_retired ? STEP_UNLISTED : STEP_START;
 	text->otherwise = without_start(wr, cause, br);
 	if (cause->hurt[HURT_OFFLINE].n_partitions > 0)
 		text->step = arena_printf(wr->ar,

@@ -16,7 +16,7 @@ struct cause_writer {
 
 /* What a cause adds to the list of steps, in the order of that list. */
 enum step_kind {
-	STEP_UNLISTED, /* the cause is no fault, so it keeps its step */
+	STEP_UNLISTED, /* the order doesn't matter, so the cause keeps its step */
 	STEP_OF_CONTROLLER,
 	STEP_START, /* one step has all these brokers */
 	STEP_REPAIR,

@@ -304,8 +304,8 @@ static void put_cancel_reason(struct page *pg, const struct run *run, const char
 static void put_retirement(struct view *view, const struct run *run)
 {
 	const char *last = behaviour_of(view->cl)->keeps_registrations
-		? "unregister it there"
-		: "open its line in view 1 to forget it";
+		? "press U there to unregister it"
+		: "choose \"Forget broker\" in its line of view 1";
 
 	for (size_t i = 0; i < view->cl->n_brokers; i++) {
 		const struct broker *br = view->cl->brokers[i];

@@ -525,7 +525,7 @@ static void put_retirement(struct run_reporter *rp, const struct broker *br)
 	if (!behaviour_of(rp->cl)->keeps_registrations) {
 		put(rp, "",
 			"Kafka forgets a stopped broker. An open console counts it as down, until "
-			"you open its line in view 1 and choose Forget.");
+			"you open its line in view 1 and choose \"Forget broker\".");
 		return;
 	}
 	put(rp, "", "A stopped broker counts as down, until you unregister it:");

@@ -194,7 +194,8 @@ static const char *last_resort(const struct full_dir *fd)
 	const struct disk_dir *dir = fd->dir;
 
 	if (!dir->filler)
-		return "delete records: {delete-records on a topic|run kafops delete-records}";
+		return "shorten a retention, or delete records: {delete-records on a topic|run "
+		       "kafops delete-records}";
 	struct retention limits = retention_of(cluster_topic_find(fd->cl, dir->filler), fd->br);
 	bool is_too_late = dir->alarm.left < retention_check_interval(fd->br);
 	/* Retention keeps the segment that producers write to. */
@@ -203,7 +204,8 @@ static const char *last_resort(const struct full_dir *fd)
 	if (dir->overdue || limits.compacts || is_too_late || is_one_segment)
 		return arena_printf(fd->ar, "stop the producers of %s", dir->filler);
 	return arena_printf(fd->ar,
-		"delete records of %s: {delete-records on the topic|run kafops "
+		"shorten the retention of %s, or delete its records: {delete-records on the "
+		"topic|run kafops "
 		"delete-records%s --topic %s --all}",
 		dir->filler, connection_of(fd), dir->filler);
 }

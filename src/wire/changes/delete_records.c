@@ -43,13 +43,12 @@ static void read_answer(struct wire_pass *ps, void *out)
 
 #define NEW_LEADER "the partition's leader has changed. Run the command again"
 
-/* A leader answers 7 only after it has moved its own start (DelayedDeleteRecords). */
 static const struct wire_meaning meanings[] = {
 	{ 0, OUTCOME_DONE, "trimmed", 0 },
 	{ 1, OUTCOME_REFUSED, "the offset is now beyond the end of the log", 0 },
 	{ 3, OUTCOME_REFUSED, "the broker doesn't know the partition", 0 },
 	{ 6, OUTCOME_UNKNOWN, NEW_LEADER, 0 },
-	{ 7, OUTCOME_DONE, "trimmed on the leader. A follower hasn't confirmed it yet", 0 },
+	{ 7, OUTCOME_UNKNOWN, "a follower hasn't confirmed the new start in time", 0 },
 	{ 17, OUTCOME_REFUSED, "Kafka deletes no records of an internal topic", 0 },
 	{ 29, OUTCOME_REFUSED, "no permission: the ACL for DELETE on this topic is missing", 0 },
 	{ 44, OUTCOME_REFUSED, "the topic's cleanup.policy doesn't include delete", 0 },

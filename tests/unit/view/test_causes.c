@@ -274,7 +274,7 @@ static void a_full_log_dir_gets_a_move_only_if_there_is_room(void **state)
 	expect("Broker 2, /d1 is 99 % full\n    No other log dir");
 	show_full_dir(980, "dir /d2 total=2000000000 usable=2000000000\n");
 	expect("To move 133MiB away");
-	expect("If that is too slow, delete records");
+	expect("If that is too slow, shorten a retention, or delete records");
 	expect("kafops plan --free 2:/d1=133MiB");
 }
 

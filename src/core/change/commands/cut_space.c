@@ -8,7 +8,7 @@
 #include "core/change/delete_records.h"
 #include "core/rates/full_dirs.h"
 
-enum { DIRS_NAMED = 6 };
+enum { DIRS_NAMED = 3 };
 
 struct space_sum {
 	struct freed_space *dirs; /* sorted by broker and log dir, until they are listed */
@@ -55,6 +55,14 @@ static void add_item(struct space_sum *sum, const struct command_item *it, const
 	}
 }
 
+/* -1: unknown. */
+static double used_share(const struct disk_dir *dir)
+{
+	if (dir->total_bytes <= 0 || dir->usable_bytes < 0)
+		return -1;
+	return 1 - (double)dir->usable_bytes / (double)dir->total_bytes;
+}
+
 /* A log dir that is short of room comes first, because it is often the reason for the change. */
 static int urgency_cmp(const void *a, const void *b)
 {
@@ -62,6 +70,8 @@ static int urgency_cmp(const void *a, const void *b)
 
 	if (dir_is_short(x->dir) != dir_is_short(y->dir))
 		return dir_is_short(x->dir) ? -1 : 1;
+	if (used_share(x->dir) != used_share(y->dir))
+		return used_share(x->dir) > used_share(y->dir) ? -1 : 1;
 	if (x->most != y->most)
 		return x->most > y->most ? -1 : 1;
 	return comes_before(y, x) - comes_before(x, y);

@@ -48,7 +48,6 @@ static const char *detail_of(const struct consumer_group *gr, size_t n_offsets, 
 	return arena_printf(ar, "%s, lag %s", offsets, UNITS_COUNT(gr->sum.lag));
 }
 
-/* If a group becomes unreadable, its item keeps the offsets that it has, and the check stops it. */
 static void forecast(struct command *cm, const struct command_facts *fa)
 {
 	struct arena *ar = arena_new(0);
@@ -142,9 +141,11 @@ static struct command_words words(
 		.title = arena_printf(ar, "Delete %s", str_counted(ar, cm->n_items, "group")),
 		.effect = arena_printf(ar, "delete %s", command_names(ar, cm)),
 		.request = "DeleteGroups to each coordinator",
-		.how = "If an application uses the group again, its auto.offset.reset decides "
-		       "where "
-		       "it starts. The journal keeps the offsets for kafops reset-offsets --undo.",
+		.how = arena_printf(ar,
+			"If an application uses the group again, its auto.offset.reset decides "
+			"where it starts.%s",
+			command_has_undo(cm) ? " kafops reset-offsets --undo restores the offsets."
+					     : ""),
 		.question = "Type the number of groups: ",
 		.answer_name = "the number of groups",
 		.answer = arena_printf(ar, "%zu", cm->n_items),

@@ -167,8 +167,8 @@ static const char *why_unread(
 }
 
 #define FUTURE_RECORD \
-	"A record is dated in the future, so all records after it stay. To delete them, give " \
-	"an offset, or delete all."
+	"A record is dated in the future, so all records after it stay. Delete before an " \
+	"offset, or delete all records."
 
 static void fix_item(struct command_item *it, const struct command_facts *fa, struct arena *ar)
 {
@@ -185,7 +185,8 @@ static void fix_item(struct command_item *it, const struct command_facts *fa, st
 		break;
 	case CUT_UNDATED:
 		command_leave_out(it, ITEM_EXCLUDED, "no-timestamps",
-			"The records have no timestamps. Give an offset, or delete all.");
+			"The records have no timestamps. Delete before an offset, or delete all "
+			"records.");
 		break;
 	case CUT_NOT_NEEDED:
 		if (cut->stops_at_future)
@@ -307,7 +308,7 @@ static void check_partition(struct check *ck, const struct topic *tp)
 	struct finding ob = obstacle(it, ck->cl, command_item_topic(it, ck->cl), ck->out.text);
 
 	if (ob.kind) {
-		check_warn(ck, ob.kind, "%s", ob.text)->skips = true;
+		check_error(ck, ob.kind, "%s", ob.text);
 		return;
 	}
 	if (it->cut->stops_at_future)
@@ -352,6 +353,9 @@ static struct command_words words(
 
 	if (cm->n_items > 0)
 		out.how = cuts_space_text(cm, ITEM_PENDING, fa->cl, ar);
+	if (cm->n_items > 0 && cm->items->cut->target.kind == CUT_OLDER)
+		out.how = arena_printf(ar, "These records are older than %s. %s",
+			UNITS_DUR(cm->items->cut->target.n), out.how);
 	if (n_topics == 1)
 		ask_for_name(&out, cm->items->topic, fa->cl, ar);
 	if (policy_is_many(fa->po, n_topics, cm->n_items, fa->cl->n_partitions))
@@ -394,7 +398,7 @@ static bool is_in_force(const struct command_item *it, const struct cluster *cl)
 static const char *evidence(
 	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
-	return is_in_force(it, cl) ? "trimmed: no answer, but the log has the new start" : NULL;
+	return is_in_force(it, cl) ? "trimmed: the log has the new start" : NULL;
 }
 
 static const char *unconfirmed(
@@ -408,7 +412,7 @@ static const char *unconfirmed(
 
 static const struct command_parameter parameter = {
 	.question = "Delete which records? ",
-	.help = "all, those older than an age such as 7d, or those before an offset",
+	.help = "Type all, an age such as 7d, or the offset of the first record to keep.",
 	.is_valid = is_valid_target,
 };
 
