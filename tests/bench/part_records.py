@@ -17,7 +17,8 @@ def fill(address):
     """So many keys reach each partition."""
     records = "".join(f"{key}:value\n" for key in range(20 * PARTITIONS))
     for topic in TOPICS:
-        subprocess.run(["kcat", "-P", "-K:", "-b", address, "-t", topic], input=records, text=True, check=True)
+        producer = ["kcat", "-P", "-K:", "-b", address, "-t", topic]
+        subprocess.run(producer, input=records, text=True, check=True)
 
 
 def figures():

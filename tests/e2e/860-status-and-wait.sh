@@ -77,14 +77,15 @@ ok '... to its end' exits_with 0 reassign --verify --reassignment-json-file plan
 ok '... and --run reports its result' exits_with 0 wait --until moved --run "$(items .run reassign --runs)" --for 60
 wait "$run"
 
-# tells_incident COMMAND...: it prints both causes, their topics and their steps, and cuts no line.
+# tells_incident COMMAND...: it prints both causes, their effects and their steps in order, and cuts no line.
 # Kafka 4.4.0 keeps the leader of a replica that has just moved into the failed log dir.
 tells_incident()
 {
     "$@" 2>/dev/null | tr -s ' \n' ' ' >incident.log
     ! grep -q '…' incident.log &&
-        grep -qE 'Broker 3 [^ ]* ?is down.* 1 offline: single .*Start broker 3' incident.log &&
-        grep -qE 'of broker 2 is offline.* (offline|unusable leader): logs.* keep its data.* Restart broker 2' incident.log
+        grep -qE 'Broker 3 [^ ]* ?is down.* 1 offline' incident.log &&
+        grep -qE 'of broker 2 is offline.* [0-9]+ (offline|with an unusable leader)' incident.log &&
+        grep -qE '1\. Start broker 3.* Repair the disk of broker 2, and keep its data.* restart broker 2' incident.log
 }
 
 if [ -n "${KAFOPS_ZK:-}" ]; then cluster=(--zookeeper "$KAFOPS_ZK"); else cluster=(--bootstrap-server "$KAFOPS_BOOTSTRAP"); fi
@@ -95,4 +96,5 @@ must sandbox kill-broker 3
 ok 'one screen tells a dead broker and a failed log dir' poll tells_incident screen
 show_screen
 ok '... and so does status' poll tells_incident batch status
+ok '... with the topics' grep -qE '1 offline: single .*(offline|unusable leader): logs|: logs.*1 offline: single' incident.log
 done_testing

@@ -70,7 +70,7 @@ both_brokers_stop()
     ok 'the last leader comes first' says "^To lose the least, start broker 2 with its data. Don't start broker 3 yet" rescue
     diag <said.log
     ok '... also for a topic that the other broker would not cut' says "Don't start broker 3 yet" rescue --topic older
-    ok '... and in status' says "Start broker 2 first.*Don't start broker 3 yet" status
+    ok '... and in status' says "1. Start broker 2, .*Don't start broker 3 yet" status
     must sandbox kafka configs --alter --topic erased --add-config min.insync.replicas=1
     ok 'the recreation announces a stray folder' says 'to a -stray folder' rescue --topic solo
     poll has_passed "$kept_at"

@@ -21,7 +21,7 @@ walls_open --bootstrap-server "$address"
 jq -n '{goal: "drain", partitions: [{topic: ("first", "second", "third"), partition: 0, replicas: [3]}]}' >plan.json
 steer --reassignment-json-file plan.json --expect-partitions 3 --throttle 1MB --parallel 1 --detach
 ok 'its own wall has the run as one line of work' wall_awaits own '^. run +drain '
-ok '... and in line 1' screen_has -E '^ HEALTHY .* run drain [0-9]+%'
+ok '... and in line 1' wait_text -E '^ HEALTHY .* run drain [0-9]+%'
 ok 'the other wall has the moves' wall_awaits other '^. reassign +first-0 .*more may follow'
 ok '... without a time for the whole' screen_lacks -E 'reassign .* left'
 

@@ -44,7 +44,7 @@ ok '... and without warnings about dead brokers' eval '! warns "-stray folder"'
 is '... and the journal has no intent' "$(jq -r .phase "$XDG_STATE_HOME"/kafops/journal*)" refused
 is '... and a run' "$(run t0 1,3 '' --throttle 1MB --map-address "$swapped")" '3 '
 is 'status calls the brokers wrongly mapped' "$(alone status --map-address "$swapped" 2>&1 |
-    grep -cE '2 brokers are wrongly mapped|Broker [23] .*is wrongly mapped|^ +127.* leads to broker')" 5
+    grep -cE '2 brokers are wrongly mapped|Broker [23] .*is wrongly mapped|^ +[12]\. 127.* leads to broker')" 5
 
 state kraft at-3=no..such:9092
 alone status --map-address "$map" >answer.log 2>&1

@@ -10,6 +10,7 @@
 readonly faults=(dead-broker failed-dir full-disk lost-controller)
 
 # Brokers 4 and 5 share five partitions. Broker 4 has two of them, and one more, in /bad.
+# shellcheck disable=SC2016  # jq's variables
 brokers_with 'def on($dir; $other): {replicas: [4, $other], logs: {"4": {dir: $dir}}};
     {kraft: true, apis: {dirs: [0, 4]},
     brokers: {"1": {}, "2": {}, "3": {volume_bytes: 1000000000}, "4": {log_dirs: {"/bad": "share", "/good": "share"}}, "5": {}},

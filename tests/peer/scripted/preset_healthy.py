@@ -16,7 +16,8 @@ RATE = "follower.replication.throttled.rate"
 MIN_ISR = "min.insync.replicas"
 ODD_NAME = 'a"b\\c\td\ne\x1b[31m$(f)\0'
 BASIC_APIS = ("versions", "dirs", "reassignments", "configs", "delete", "validate")
-GROUP_APIS = ("offsets", "commit", "commits", "members", "groups", "remove-offsets")
+GROUP_APIS = ("offsets", "commit", "commits", "members", "groups", "remove-offsets", "delete-groups",
+              "delete-records")
 MOVABLE_APIS = {"metadata": [0, 10], "elect": [0, 1], "reassign": [0, 1], "alter-configs": [0, 0]}
 TOPIC_DEFAULTS = {"cleanup.policy": "delete", "leader.replication.throttled.replicas": "",
                   "max.message.bytes": "100", MIN_ISR: "1", "note": "", "retention.bytes": "-1",

@@ -16,7 +16,8 @@ APIS = {"versions": [0, 3], "metadata": [0, 10], "dirs": [0, 1], "configs": [0, 
         "delete": [0, 1], "validate": [0, 0], "reassignments": [0, 0], "reassign": [0, 0], "elect": [0, 1],
         "groups": [0, 2], "members": [0, 2], "commits": [0, 3], "commit": [0, 3], "remove-offsets": [0, 0],
         "offsets": [0, 2], "fetch": [0, 11], "producers": [0, 0], "acls": [0, 2], "abort": [0, 1],
-        "list-transactions": [0, 0], "transactions": [0, 0], "delete-records": [0, 1], "delete-groups": [0, 1],
+        "list-transactions": [0, 0], "transactions": [0, 0],
+        "delete-records": [0, 1], "delete-groups": [0, 1],
         "quorum": [0, 1], "cluster": [0, 2], "unregister": [0, 0], "eligible": [0, 0]}
 ACL_OPERATIONS = {"delete": 6, "alter": 7, "describe": 8, "alter-configs": 11}
 KRAFT_APIS = ("quorum", "cluster", "unregister", "eligible")
