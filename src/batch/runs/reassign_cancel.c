@@ -233,7 +233,9 @@ static int take_outcomes(struct reassign *re)
 		row->part = part_of(re, row);
 		row->state = row->part ? row->part->state : PART_UNKNOWN;
 		row->error = row->part ? row->part->error : NULL;
-		if (!row->part || (row->state == PART_FAILED && run_of(re, row)->only_cancels))
+		const struct run *run = run_of(re, row);
+
+		if (!run || !row->part || (row->state == PART_FAILED && run->only_cancels))
 			row->state = state_by_replicas(row, re->job->cl);
 		n_pending += row->part && row->part->is_cancelling && row->state < PART_DONE;
 	}
