@@ -48,7 +48,7 @@ for shell in zsh fish tmux; do
     command -v "$shell" >/dev/null || skip_all "$shell is not installed"
 done
 
-is 'bash completes commands' "$(in_bash del)" 'deletions delete'
+is 'bash completes commands' "$(in_bash del)" 'deletions delete delete-records'
 is "bash completes a command's own options" "$(in_bash deletions --wa)" --watch
 is "bash doesn't offer the options of other commands" "$(in_bash topics --wa)" ''
 is 'bash takes the value of an option for no command' "$(in_bash --view topics --rec)" --record
@@ -57,7 +57,7 @@ is 'bash completes a value after an equals sign' "$(in_bash topics --output = j)
 is 'bash completes the names of profiles' "$(in_bash --cluster '')" 'prod-eu test'
 is 'the values of --output are those of the program' "$(in_bash info --output '')" "$(refused --output)"
 is 'the values of --from are those of the program' "$(in_bash info --from '')" "$(refused --from)"
-is 'fish completes commands' "$(in_fish del)" 'delete deletions'
+is 'fish completes commands' "$(in_fish del)" 'delete delete-records deletions'
 is 'fish completes options and profiles' "$(in_fish 'topics --outp') $(in_fish '--cluster ')" '--output prod-eu test'
 ok 'zsh completes commands' in_zsh de 'deletions +-- '
 ok 'zsh completes options' in_zsh 'topics --outp' 'topics --output'
