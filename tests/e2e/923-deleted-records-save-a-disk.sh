@@ -20,8 +20,9 @@ used_bytes() { df -B1 --output=used "$small" | tail -n 1; }
 uses_less_than() { [ "$(used_bytes)" -lt "$1" ]; }
 has_end() { [ "$(end_offset clicks)" -ge "$1" ]; }
 
+# A broker makes its first retention check 30 s after its start, so a shorter interval would come late.
 groups_cluster "${1:-4.4.0}" 1 --small-dir 1:1=64m --set '*:log.segment.delete.delay.ms=2000' \
-    --set '*:log.retention.check.interval.ms=10000' --set '*:log.index.size.max.bytes=65536'
+    --set '*:log.retention.check.interval.ms=30000' --set '*:log.index.size.max.bytes=65536'
 small=$BROKER1_DIR/d1
 sizes=()
 [[ ${1:-4} = 4* ]] || sizes=(--log-dir-size "1:$small=64MiB")
@@ -42,7 +43,7 @@ ok 'its options work as printed' run_line "$advice $(grep -o -- '--operate --exe
 begun=$(now_ms)
 diag <followed.log
 read -r seconds mebibytes < <(sed -nE 's/.*Within ([0-9]+)s, .* gets back ([0-9]+) MiB to .*/\1 \2/p' followed.log)
-is 'the result announces the retention check and the delay' "$seconds" 12
+is 'the result announces the retention check and the delay' "$seconds" 32
 # The producer adds less than 2 MiB meanwhile.
 ok 'df shows the announced space' poll uses_less_than $((before - (mebibytes - 2) * 1048576))
 ok '... in time' in_time 'the space' $(($(now_ms) - begun)) $((seconds * 1000))
