@@ -3,6 +3,7 @@
 
 import json
 import subprocess
+from concurrent import futures
 
 from cluster import PLAN, SANDBOX
 from part_kraft import TOPICS, start_cluster
@@ -16,9 +17,14 @@ TOOL = Peer("`kafka-delete-records`", limit=0.5, is_goal=True)
 def fill(address):
     """So many keys reach each partition."""
     records = "".join(f"{key}:value\n" for key in range(20 * PARTITIONS))
-    for topic in TOPICS:
+
+    def fill_topic(topic):
         producer = ["kcat", "-P", "-K:", "-b", address, "-t", topic]
         subprocess.run(producer, input=records, text=True, check=True)
+
+    # One producer takes about a second.
+    with futures.ThreadPoolExecutor(20) as pool:
+        list(pool.map(fill_topic, TOPICS))
 
 
 def figures():
