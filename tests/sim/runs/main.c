@@ -64,18 +64,18 @@ static bool run_scenario(int number, int rounds)
 	return is_ok;
 }
 
-static bool run_scenarios(int rounds)
+static bool run_scenarios(int rounds, int first, int step)
 {
 	bool are_ok = true;
+	int n = 0;
 
-	printf("1..%zu\n", n_scenarios);
-	for (int number = 1; number <= (int)n_scenarios; number++) {
+	for (int number = first; number <= (int)n_scenarios; number += step) {
 		bool is_ok = run_scenario(number, rounds);
 
-		printf("%s %d - %s\n", is_ok ? "ok" : "not ok", number,
-			scenarios[number - 1].claim);
+		printf("%s %d - %s\n", is_ok ? "ok" : "not ok", ++n, scenarios[number - 1].claim);
 		are_ok &= is_ok;
 	}
+	printf("1..%d\n", n);
 	return are_ok;
 }
 
@@ -132,6 +132,7 @@ static bool run_seeds(int n, int first, bool is_traced)
 [[noreturn]] static void usage(void)
 {
 	fputs("usage: simruns scenarios ROUNDS         run each scenario at each moment\n"
+	      "       simruns part NUMBER              run one third of them once (1 to 3)\n"
 	      "       simruns scenario NUMBER VARIANT  trace one of these runs\n"
 	      "       simruns seeds COUNT FIRST        run random simulations\n"
 	      "       simruns seed SEED                trace one of them\n"
@@ -151,14 +152,16 @@ static int number_of(const char *text, int64_t low, int64_t high)
 
 int main(int argc, char **argv)
 {
-	enum { MOST = INT32_MAX / MOMENTS };
+	enum { MOST = INT32_MAX / MOMENTS, PARTS = 3 };
 
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	is_polled = argc > 1 && str_same(argv[1], "polled");
 	argc -= is_polled;
 	argv += is_polled;
 	if (argc == 3 && str_same(argv[1], "scenarios"))
-		return !run_scenarios(number_of(argv[2], 1, MOST));
+		return !run_scenarios(number_of(argv[2], 1, MOST), 1, 1);
+	if (argc == 3 && str_same(argv[1], "part"))
+		return !run_scenarios(1, number_of(argv[2], 1, PARTS), PARTS);
 	if (argc == 4 && str_same(argv[1], "scenario"))
 		return !run_variant(number_of(argv[2], 1, (int64_t)n_scenarios),
 			number_of(argv[3], 0, MOST), true, NULL);
