@@ -7,7 +7,8 @@
  *   gate_confirm  -> SENDING, after the intent is in the journal
  *   gate_outcome  -> DONE, after the outcome of the last request is in the journal
  *
- * The check runs once, and again only if the facts have changed. One request is sent at a time.
+ * The check runs once, and again only if the facts have changed. One request is sent at a time,
+ * or with command_ops.is_parallel one to each broker.
  * A harm without consent refuses the change, or leaves out its item (command_ops.is_separable).
  * The items of each later request are checked again, also for new harms. Sending stops after an
  * unknown outcome, after a refusal that would apply to the rest, or if the journal can't be
@@ -28,6 +29,8 @@ struct record;
 
 /* How long ZooKeeper may take to show the outcome of a request that got no answer. */
 enum { GATE_LOOK_MS = 10000, GATE_TEXT_MAX = 1024 };
+/* How long the brokers may lag behind the requests of a large change. */
+enum { GATE_CATCH_UP_MS = 60000 };
 
 /* All is borrowed until gate_free. */
 struct gate_options {

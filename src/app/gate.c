@@ -275,8 +275,7 @@ static void restart(struct gate *g)
 	else if (cg->read_only == NULL && g->opt.journal_obstacle != NULL)
 		cg->read_only = g->opt.journal_obstacle(g->opt.ctx);
 	cg->stopped = NULL;
-	g->from = g->to = 0;
-	g->was_sent = g->awaits_facts = false;
+	g->was_sent = cg->awaits_facts = false;
 	command_set_aside(cg->cm);
 	recall(g, &fa, NULL);
 	findings_fini(&cg->findings);

@@ -14,9 +14,7 @@ struct gate {
 	struct change change;
 	struct findings seen;       /* by the operator; empty while these are change.findings */
 	uint64_t facts_gen, ap_gen; /* at the last check */
-	size_t from, to;            /* the items of the current request are in this range */
 	bool was_sent;              /* a request of this change; until gate_take_end */
-	bool awaits_facts;          /* for the next request; see gate_options.has_read */
 	wall_ms answered_at;        /* of the last outcome */
 	uint64_t last_id;
 	struct strbuf message;

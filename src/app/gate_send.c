@@ -6,7 +6,7 @@
 #include "core/cluster/outcome.h"
 #include "core/settings/secrets.h"
 
-enum { REQUEST_TIMEOUT_MS = 15000, QUOTA_WAIT_LEAST_MS = 1000, QUOTA_STALE_MS = 30000 };
+enum { REQUEST_TIMEOUT_MS = 15000, QUOTA_WAIT_LEAST_MS = 1000 };
 
 /* ---- messages ---- */
 
@@ -76,7 +76,8 @@ static void stop(struct gate *g, const char *why)
 void gate_stop_because(struct gate *g, const char *why)
 {
 	stop(g, why);
-	if (change_awaits_quota(&g->change) || g->awaits_facts) /* no answer will end the change */
+	/* No answer will end the change. */
+	if (change_awaits_quota(&g->change) || g->change.awaits_facts)
 		gate_look(g);
 }
 
@@ -121,23 +122,39 @@ static struct request route_of(
 	return rq;
 }
 
-/* The items of the next request, as a command that borrows them. */
-static struct command next_group(struct gate *g, const struct command_facts *fa)
+/* Returns n_items if none is left. */
+static size_t next_pending(const struct command *cm, size_t from)
+{
+	while (from < cm->n_items && cm->items[from].state != ITEM_PENDING)
+		from++;
+	return from;
+}
+
+static size_t next_broker(const struct command *cm, size_t from)
+{
+	int32_t broker = cm->items[from].broker;
+
+	while (from < cm->n_items && cm->items[from].broker == broker)
+		from++;
+	return from;
+}
+
+/* The items of the request that begins at `from`, as a command that borrows them. */
+static struct command group_at(struct gate *g, size_t from, const struct command_facts *fa)
 {
 	struct command group = *g->change.cm;
 	const struct command_item *v = group.items;
-	size_t most = command_group(&group, fa->po);
-	enum request_api api = route_of(g, &v[g->to], fa->cl).api;
+	size_t most = command_group(&group, fa->po), to = from + 1;
+	enum request_api api = route_of(g, &v[from], fa->cl).api;
 
-	g->from = g->to++;
-	while (g->to < group.n_items && v[g->to].broker == v[g->from].broker &&
-		route_of(g, &v[g->to], fa->cl).api == api &&
-		(g->to - g->from < most ||
-			(!v->consumer_group && str_same(v[g->to].topic, v[g->to - 1].topic))))
-		g->to++;
+	while (to < group.n_items && v[to].broker == v[from].broker &&
+		route_of(g, &v[to], fa->cl).api == api &&
+		(to - from < most ||
+			(!v->consumer_group && str_same(v[to].topic, v[to - 1].topic))))
+		to++;
 	group.is_partly_sent = g->was_sent;
-	group.items += g->from;
-	group.n_items = g->to - g->from;
+	group.items += from;
+	group.n_items = to - from;
 	return group;
 }
 
@@ -185,47 +202,54 @@ static bool send_group(struct gate *g, const struct command *group, const struct
 
 static bool must_wait(const struct gate *g)
 {
-	struct command_facts fa = g->opt.facts(g->opt.ctx);
-	bool was_clock_set_back = fa.now.ms < g->answered_at.ms;
-	wall_ms end = g->change.retry_at;
+	wall_ms now = g->opt.facts(g->opt.ctx).now;
+	bool was_clock_set_back = now.ms < g->answered_at.ms;
 
 	if (!change_awaits_quota(&g->change) || g->change.stopped != NULL || was_clock_set_back)
 		return false;
-	/* Brokers lag while they apply the accepted items, and the check would stop the rest. */
-	if (cluster_is_stale(fa.cl))
-		end.ms += QUOTA_STALE_MS;
-	return fa.now.ms < end.ms;
+	return now.ms < g->change.retry_at.ms;
+}
+
+/* Sends one request, or with is_parallel one to each broker. False: nothing is left to wait for. */
+static bool send_round(struct gate *g)
+{
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+	struct change *cg = &g->change;
+	bool is_later_round = g->was_sent, has_sent = false;
+	size_t at = next_pending(cg->cm, 0);
+
+	while (cg->stopped == NULL && at < cg->cm->n_items) {
+		struct command group = group_at(g, at, &fa);
+
+		if (is_later_round && !has_sent && g->opt.has_read)
+			cg->awaits_facts = !g->opt.has_read(g->opt.ctx, &group);
+		if (cg->awaits_facts)
+			return true;
+		if (is_later_round)
+			check_group(g, &group, &fa);
+		if (cg->stopped == NULL && send_group(g, &group, &fa)) {
+			if (!cg->cm->ops->is_parallel)
+				return true;
+			has_sent = true;
+			at = next_broker(cg->cm, at);
+		}
+		at = next_pending(cg->cm, at);
+	}
+	return has_sent;
 }
 
 void gate_send_next(struct gate *g)
 {
-	struct command_facts fa = g->opt.facts(g->opt.ctx);
 	struct change *cg = &g->change;
 
-	if (change_awaits_quota(cg)) {
-		cg->retry_at = (wall_ms){ 0 };
-		g->to = g->from;
-	}
-	g->awaits_facts = false;
-	while (cg->stopped == NULL && g->to < cg->cm->n_items) {
-		struct command group = next_group(g, &fa);
-
-		g->awaits_facts =
-			g->was_sent && g->opt.has_read && !g->opt.has_read(g->opt.ctx, &group);
-		if (g->awaits_facts) {
-			g->to = g->from;
-			return;
-		}
-		if (g->was_sent)
-			check_group(g, &group, &fa);
-		if (cg->stopped == NULL && send_group(g, &group, &fa))
-			return;
-	}
-	for (size_t i = g->from; i < cg->cm->n_items; i++)
+	cg->retry_at = (wall_ms){ 0 };
+	cg->awaits_facts = false;
+	if (send_round(g))
+		return;
+	for (size_t i = 0; i < cg->cm->n_items; i++)
 		hold_back(g, &cg->cm->items[i], cg->stopped);
 	journal_outcomes(g, BROKER_NONE);
 	command_address(cg->cm, NULL);
-	g->from = g->to = 0;
 	cg->step = CHANGE_DONE;
 	if (g->was_sent)
 		say_end(g);
@@ -233,7 +257,18 @@ void gate_send_next(struct gate *g)
 
 /* ---- outcomes ---- */
 
-/* True: every item of the current request has its outcome. */
+/* Stale data shows no outcome, and an unknown outcome would stop the rest of a large change. */
+static dur_ms look_limit(const struct gate *g, const struct cluster *cl)
+{
+	const struct change *cg = &g->change;
+	bool goes_on = cg->stopped == NULL && next_pending(cg->cm, 0) < cg->cm->n_items;
+
+	if (g->opt.has_read != NULL && goes_on && evidence_for(cl, EVIDENCE_ONE_MOMENT).gap)
+		return GATE_CATCH_UP_MS;
+	return GATE_LOOK_MS;
+}
+
+/* True: every item that was sent has its outcome. */
 static bool settle_lost(struct gate *g, bool is_last)
 {
 	struct command_facts fa = g->opt.facts(g->opt.ctx);
@@ -241,8 +276,8 @@ static bool settle_lost(struct gate *g, bool is_last)
 	int64_t since = fa.now.ms - g->answered_at.ms;
 	bool is_settled = true;
 
-	is_last |= cm->ops->evidence == NULL || since >= GATE_LOOK_MS || since < 0;
-	for (struct command_item *it = cm->items + g->from; it < cm->items + g->to; it++) {
+	is_last |= cm->ops->evidence == NULL || since >= look_limit(g, fa.cl) || since < 0;
+	for (struct command_item *it = cm->items; it < cm->items + cm->n_items; it++) {
 		const char *evidence = NULL;
 
 		if (it->state == ITEM_LOST && cm->ops->evidence != NULL && !cluster_is_stale(fa.cl))
@@ -265,7 +300,7 @@ void gate_look(struct gate *g)
 {
 	if (!settle_lost(g, false) || must_wait(g))
 		return;
-	if (!g->awaits_facts)
+	if (!g->change.awaits_facts)
 		journal_outcomes(g, BROKER_NONE);
 	gate_send_next(g);
 }
@@ -323,9 +358,13 @@ bool gate_outcome(struct gate *g, const struct outcome *oc)
 		return false;
 	}
 	g->answered_at = g->opt.facts(g->opt.ctx).now;
-	for (size_t i = g->from, next = 0; i < g->to; i++)
-		if (cm->items[i].state == ITEM_SENT)
-			take_outcome(g, &cm->items[i], oc, &next);
+	for (size_t i = 0, next = 0; i < cm->n_items; i++) {
+		struct command_item *it = &cm->items[i];
+		bool is_for_other = cm->ops->is_parallel && it->broker != oc->receiver;
+
+		if (it->state == ITEM_SENT && !is_for_other)
+			take_outcome(g, it, oc, &next);
+	}
 	settle_lost(g, false);
 	journal_outcomes(g, oc->broker);
 	gate_look(g);

@@ -55,6 +55,14 @@ alone delete-records "${profile[@]}" --topic t --all --operate --execute --expec
 ok 'the result says that there is no undo, and when the space returns' \
     warns 'Deleted 200 records of 2 partitions. There is no undo. Within 3m'
 
+fresh
+inject '{request: "delete-records", broker: 1, hold: true}'
+execute .action --topic t --all >"$scratch/both" &
+ok "a leader's request doesn't wait for another leader's answer" poll has_requests 'change start t-1=100' 1
+no_faults
+wait $!
+is '... and each answer counts for its own partitions' "$(<"$scratch/both")" '0 ["deleted","deleted"]'
+
 # ---- offsets and records ----
 
 fresh "$(first '{start: 50}')"

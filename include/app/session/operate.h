@@ -74,6 +74,8 @@ struct operate {
 	struct change_read read;
 	bool awaits_evidence;           /* in FLOW_CONFIRMED: the other waits are over */
 	mono_ms settled_by, applied_by; /* the ends of the waits before the check, and after it */
+	mono_ms caught_up_by;           /* the end of a wait for stale data; {0}: none has begun */
+	size_t n_unconfirmed;           /* in FLOW_VERIFYING: the lowest number so far */
 	struct session *ss;
 	const struct policy *po;
 	struct gate_options gate_options;

@@ -26,6 +26,7 @@ struct change {
 	bool lacks_consent;       /* that refusal is for a harm */
 	const char *stopped;      /* why no more requests are sent; NULL: not stopped */
 	wall_ms retry_at;         /* the end of a wait for the controller's quota; {0}: no wait */
+	bool awaits_facts;        /* for the check of the next request */
 	uint64_t id;              /* of the intent or the refusal in the journal; 0: none */
 };
 
@@ -44,6 +45,12 @@ static inline uint64_t change_running(const struct change *cg)
 static inline bool change_awaits_quota(const struct change *cg)
 {
 	return cg->retry_at.ms != 0;
+}
+
+/* Between two requests, kafops waits until the brokers have caught up. */
+static inline bool change_awaits_brokers(const struct change *cg, const struct cluster *cl)
+{
+	return cg->awaits_facts && cluster_is_stale(cl);
 }
 
 /* After a deletion of topics that has succeeded: a sentence about their groups, or NULL. */

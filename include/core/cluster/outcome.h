@@ -39,6 +39,7 @@ struct outcome {
 	struct outcome_item *items;
 	size_t n;
 	int32_t broker;     /* who answered; BROKER_NONE: ZooKeeper, or nobody */
+	int32_t receiver;   /* the request's `broker` */
 	bool has_unregistered; /* by the answer, the broker `unregistered` is no longer registered */
 	int32_t unregistered;
 	int32_t throttle_ms; /* how long the controller wants items with ERROR_OVER_QUOTA to wait */

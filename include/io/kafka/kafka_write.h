@@ -4,7 +4,8 @@
  * with may_write.
  *
  * A request goes to the broker that it names, or to the controller, as ZooKeeper names it (kclient_controller), else as Metadata does, else as any broker says when
- * asked; over a connection of its own, so that it waits behind no poll and no poll behind it. Requests are done one after the other.
+ * asked; over a connection of its own, so that it waits behind no poll and no poll behind it. The requests of one change go out
+ * at once, and those of the next change wait for their end.
  * What came of each is one EV_OUTCOME (io/kafka/kafka_outcome), whatever happens:
  *   no connection, no login, no version in common     OUTCOME_REFUSED: nothing was sent
  *   a wrong address map, or TO_BROKER with an unchecked id   the same. A request waits for the first checks of the map

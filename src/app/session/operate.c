@@ -97,8 +97,9 @@ void operate_open(struct operate *op, const struct options *opt, struct session 
 	gate.zookeeper = session_zookeeper(ss)[0] != '\0' ? session_zookeeper(ss) : NULL;
 	if (getrandom(&gate.seed, sizeof(gate.seed), GRND_NONBLOCK) != sizeof(gate.seed))
 		gate.seed = (uint64_t)op->who.pid;
-	op->gate_options = gate;
 	op->gate = gate_new(&gate);
+	gate.has_read = NULL; /* a run and a rescue decide themselves when to try again */
+	op->gate_options = gate;
 	op->change = gate_change(op->gate);
 	session_on_outcome(ss, on_outcome, op);
 }

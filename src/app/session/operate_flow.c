@@ -3,6 +3,7 @@
 #include "app/session/operate.h"
 #include "app/session/session.h"
 #include "base/mem.h"
+#include "base/minmax.h"
 #include "core/needs/need.h"
 #include "core/traffic/traffic.h"
 
@@ -219,15 +220,35 @@ static void begin_watch(struct operate *op, const struct command *cm)
 	op->read.deadline = deadline_in(op, DETAILS_MS);
 }
 
+/* The check would refuse stale data, which kafops's own requests can cause. */
+static bool awaits_brokers(struct operate *op)
+{
+	if (!cluster_is_stale(session_cluster(op->ss)))
+		return false;
+	if (!op->caught_up_by.ms)
+		op->caught_up_by = deadline_in(op, GATE_CATCH_UP_MS);
+	return !has_passed(op, op->caught_up_by);
+}
+
+static bool has_watched(struct operate *op, const struct command *next)
+{
+	if (op->read.step == READ_DONE || op->read.step == READ_LATE)
+		begin_watch(op, next);
+	return advance_read(op);
+}
+
 static bool has_read(void *ctx, const struct command *next)
 {
 	struct operate *op = ctx;
 
-	if (!next->ops->watches_use)
-		return true;
-	if (op->read.step == READ_DONE || op->read.step == READ_LATE)
-		begin_watch(op, next);
-	return advance_read(op);
+	if (awaits_brokers(op)) {
+		op->read.step = READ_DONE; /* a watch from before the wait would be too old */
+		return false;
+	}
+	if (next->ops->watches_use && !has_watched(op, next))
+		return false;
+	op->caught_up_by = (mono_ms){ 0 };
+	return true;
 }
 
 void operate_init(struct operate *op, const struct options *opt, struct session *ss)
@@ -374,6 +395,7 @@ static void send_confirmed(struct operate *op)
 		enter(op, FLOW_CHECKED);
 		return;
 	}
+	op->caught_up_by = (mono_ms){ 0 };
 	declare(op, op->change->cm, PHASE_SEND);
 	enter(op, FLOW_SENDING);
 }
@@ -443,7 +465,7 @@ static void begin_verifying(struct operate *op)
 		end(op);
 		return;
 	}
-	op->applied_by = deadline_in(op, cm->ops->apply_ms);
+	op->n_unconfirmed = SIZE_MAX;
 	begin_read(op, cm, PHASE_VERIFY);
 	enter(op, FLOW_VERIFYING);
 }
@@ -465,7 +487,15 @@ static void verify(struct operate *op)
 {
 	if (!advance_read(op))
 		return;
-	if (count_unconfirmed(op) == 0 || operate_is_late(op) || has_passed(op, op->applied_by))
+	size_t n = count_unconfirmed(op);
+
+	/* Brokers apply a large change bit by bit, so the time counts from their last progress. */
+	if (n < op->n_unconfirmed)
+		op->applied_by = deadline_in(op, op->change->cm->ops->apply_ms);
+	op->n_unconfirmed = MIN(n, op->n_unconfirmed);
+	bool is_overdue = has_passed(op, op->applied_by) && !awaits_brokers(op);
+
+	if (n == 0 || operate_is_late(op) || is_overdue)
 		end_verifying(op);
 	else if (op->read.facts & NEEDS_OF_ROUNDS)
 		request_round(op, VERIFY_EVERY_MS);

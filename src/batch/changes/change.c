@@ -20,6 +20,7 @@
 
 /* Five seconds after a signal, the program ends without an answer. */
 enum { STOPPING_MS = 4000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
+enum { PROGRESS_MS = 5000 };
 
 bool batch_change_check_usage(const struct batch_job *job, struct err *err)
 {
@@ -341,6 +342,20 @@ static void warn_refused(struct batch_job *job, const struct change *cg)
 		batch_warn(job, "%s", cg->refused);
 }
 
+static void say_progress(const struct batch_change *bc)
+{
+	const struct command *cm = bc->cm;
+	const struct cluster *cl = bc->job->cl;
+	size_t n_done = command_totals(cm).n[ITEM_DONE];
+	SCOPED_STRBUF(text);
+
+	strbuf_printf(&text, "%s of %s %s.", UNITS_COUNT((int64_t)n_done),
+		str_counted(cm->text, cm->n_items, cm->ops->noun), command_done(cm->ops, cl, true));
+	if (change_awaits_brokers(bc->op->change, cl))
+		strbuf_printf(&text, " Waiting for current data: %s.", cluster_stale_reason(cl));
+	batch_say(text.s);
+}
+
 /* --for ends a wait for the quota, but never the wait for an answer. */
 static void await_answers(struct batch_change *bc)
 {
@@ -348,6 +363,7 @@ static void await_answers(struct batch_change *bc)
 	bool has_limit = bc->job->opt->watch_for > 0;
 	bool has_warned = false;
 	wall_ms announced = { 0 };
+	mono_ms progress_at = batch_deadline(bc->job, PROGRESS_MS);
 
 	while (change_running(cg) && wait_a_turn(bc)) {
 		if (bc->op->has_missed_watch && !has_warned) {
@@ -355,6 +371,13 @@ static void await_answers(struct batch_change *bc)
 			batch_warn(bc->job,
 				"warning: Can't check the remaining topics for new clients, "
 				"because the brokers didn't answer in time.");
+		}
+		bool is_progress_due = session_mono(bc->op->ss).ms >= progress_at.ms;
+		bool has_several_requests = bc->cm->n_items > command_group(bc->cm, bc->op->po);
+
+		if (is_progress_due && has_several_requests && !change_awaits_quota(cg)) {
+			say_progress(bc);
+			progress_at = batch_deadline(bc->job, PROGRESS_MS);
 		}
 		if (!change_awaits_quota(cg))
 			continue;
@@ -395,6 +418,20 @@ static void advise_on_quota(struct batch_change *bc)
 			command_totals(cm).n_refused);
 }
 
+static void advise_on_stale_data(struct batch_change *bc)
+{
+	struct command_totals sum = command_totals(bc->cm);
+	size_t n_left = sum.n[ITEM_NOT_SENT];
+	bool is_rest_unsent = n_left > 0 && n_left + sum.n[ITEM_DONE] == bc->cm->n_items;
+
+	if (bc->cm->ops->effect == EFFECT_DELETES && is_rest_unsent &&
+		cluster_is_stale(bc->job->cl))
+		batch_note(bc->job,
+			"To delete the rest when the data is current, run the command with: "
+			"--expect-count %zu",
+			n_left);
+}
+
 static void execute(struct batch_change *bc)
 {
 	const struct change *cg = bc->op->change;
@@ -430,6 +467,7 @@ static void execute(struct batch_change *bc)
 	if (gate_take_message(bc->op->gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
 		batch_warn(bc->job, "%s", text);
 	advise_on_quota(bc);
+	advise_on_stale_data(bc);
 	advise_consent(bc);
 }
 

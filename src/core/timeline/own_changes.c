@@ -8,7 +8,9 @@
 #include "base/mem.h"
 #include "base/minmax.h"
 #include "base/str.h"
+#include "core/change/intents.h"
 #include "core/change/rescue.h"
+#include "core/cluster/outcome.h"
 #include "core/run/alarm.h"
 
 enum { LAG_MS = 10000 }; /* another process can see the last changes of a run so much later */
@@ -228,10 +230,43 @@ static void add_values(struct timeline *tl, struct timeline_entry *en, const str
 	}
 }
 
+/* The event of the intent has named all items. */
+static void add_undone(struct timeline *tl, const struct record *re)
+{
+	const struct command_ops *ops = record_ops(re);
+	struct timeline_event ev = timeline_event_of(TIMELINE_KAFOPS_CHANGE, re->at);
+	size_t n_refused = record_count(re, OUTCOME_REFUSED);
+	size_t n_unknown = record_count(re, OUTCOME_UNKNOWN);
+
+	if (n_refused + n_unknown == 0)
+		return;
+	struct arena *ar = arena_new(0);
+	SCOPED_STRBUF(text);
+
+	strbuf_printf(&text, "%s: ", why_text(re->command));
+	if (re->n_items == RECORD_PART_MAX) /* the next part has the same time, so it is dropped */
+		strbuf_put(&text, "at least ");
+	if (n_refused > 0)
+		strbuf_printf(&text, "%s refused or not sent%s",
+			str_counted(ar, n_refused, ops->noun), n_unknown > 0 ? ", " : "");
+	if (n_unknown > 0)
+		strbuf_printf(
+			&text, "%s with an unknown outcome", str_counted(ar, n_unknown, ops->noun));
+	ev.name = re->command;
+	ev.after = text.s;
+	struct timeline_entry *en = open_once(tl, &ev);
+
+	if (en)
+		timeline_close(tl, en);
+	arena_free(&ar);
+}
+
 void own_changes_add_record(struct timeline *tl, const struct record *re)
 {
 	struct timeline_event ev = timeline_event_of(TIMELINE_KAFOPS_CHANGE, re->at);
 
+	if (re->phase == RECORD_OUTCOME && !own_changes_is_step(re))
+		add_undone(tl, re);
 	ev.name = re->command;
 	ev.user = re->who.login;
 	ev.after = re->effect;

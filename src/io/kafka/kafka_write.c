@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * One request after the other: whom to ask → connect → (who is the controller?) → send → answer → told.
+ * Each request: whom to ask → connect → (who is the controller?) → send → answer → told.
  *
  * Callbacks of the connection only note what came (`step`, `oc`, `next`); the turn acts on it afterwards, for they must not free
  * the connection. What is certain of a failure is decided by `step` alone: from SENT on bytes may have left.
@@ -10,6 +10,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -66,14 +67,11 @@ enum kwrite_step {
 	KWRITE_OVER        /* `oc` is what came of it */
 };
 
-struct kafka_write {
+/* A request that is under way. */
+struct delivery {
 	struct kclient *kc;
-	struct kwrite_request *in; /* the inbox; under kc->lock */
-
-	/* The kafka thread's. */
-	struct kwrite_request *waiting; /* taken from the inbox, in order */
-	struct kwrite_request *rq; /* under way; NULL: none */
-	struct kconn *conn;        /* NULL between requests */
+	struct kwrite_request *rq; /* NULL: its outcome is reported */
+	struct kconn *conn;
 	bool is_ready;             /* takes part in the next turn */
 	bool asks_who;
 	uint8_t step;              /* enum kwrite_step */
@@ -82,6 +80,16 @@ struct kafka_write {
 	struct broker_address next; /* host is ours */
 	struct outcome *oc;
 	mono_ms lease_check_at;
+};
+
+struct kafka_write {
+	struct kclient *kc;
+	struct kwrite_request *in; /* the inbox; under kc->lock */
+
+	/* The kafka thread's. */
+	struct kwrite_request *waiting; /* taken from the inbox, in order */
+	struct delivery **active;       /* all of one change */
+	size_t n_active, cap_active;
 };
 
 /* ---- requests ------------------------------------------------------------------------------- */
@@ -161,42 +169,43 @@ static struct kwrite_request *take_request(struct kafka_write *kw)
 /* ---- the end of one ------------------------------------------------------------------------ */
 
 /* Tells, once, and is done with the request. Takes `oc`. */
-static void tell(struct kafka_write *kw, struct kwrite_request **rq, struct outcome *oc)
+static void tell(struct kclient *kc, struct kwrite_request **rq, struct outcome *oc)
 {
 	for (size_t i = 0; i < oc->n && i < LOGGED_ITEMS_MAX; i++)
 		log_put(oc->items[i].code == OUTCOME_DONE ? LOG_INFO : LOG_WARN, "kafka_write", "request %llu: %s %s: %s: %s",
 			(unsigned long long)oc->id, wire_api_get((*rq)->codec->api)->name, oc->items[i].name, record_outcome_name(oc->items[i].code), oc->items[i].text);
-	kclient_emit(kw->kc, event_outcome(oc, clock_mono(), clock_wall()));
+	oc->receiver = (*rq)->what.broker;
+	kclient_emit(kc, event_outcome(oc, clock_mono(), clock_wall()));
 	arena_free(&(*rq)->ar);
 	mem_free(rq);
 }
 
-static void over(struct kafka_write *kw, struct outcome *oc)
+static void over(struct delivery *dv, struct outcome *oc)
 {
-	assert(!kw->oc);
-	kw->oc = oc;
-	kw->step = KWRITE_OVER;
+	assert(!dv->oc);
+	dv->oc = oc;
+	dv->step = KWRITE_OVER;
 }
 
 /* A KRaft broker passes it to the controllers, and retries for a minute after kafops has disconnected. */
-static bool is_forwarded(const struct kafka_write *kw)
+static bool is_forwarded(const struct delivery *dv)
 {
-	return kw->kc->is_kraft && !kw->rq->codec->is_local;
+	return dv->kc->is_kraft && !dv->rq->codec->is_local;
 }
 
 /* Ends the request without an answer. */
-static void give_up(struct kafka_write *kw, const char *why)
+static void give_up(struct delivery *dv, const char *why)
 {
-	const struct kwrite_request *rq = kw->rq;
-	bool is_sent = kw->step == KWRITE_SENT;
+	const struct kwrite_request *rq = dv->rq;
+	bool is_sent = dv->step == KWRITE_SENT;
 	const char *text = is_sent ? arena_printf(rq->ar, "sent, no answer: %s; %s", why,
-				   is_forwarded(kw) ? "the controllers may still execute the request within a minute" : rq->codec->find_out)
-				   : arena_printf(rq->ar, "nothing was %s: %s", kw->moves > 0 ? "done" : "sent", why);
+				   is_forwarded(dv) ? "the controllers may still execute the request within a minute" : rq->codec->find_out)
+				   : arena_printf(rq->ar, "nothing was %s: %s", dv->moves > 0 ? "done" : "sent", why);
 	struct outcome *oc = kafka_outcome_of_all(&rq->what, is_sent ? OUTCOME_UNKNOWN : OUTCOME_REFUSED, text);
 
-	for (size_t i = 0; i < oc->n && kw->moves > 0; i++)
+	for (size_t i = 0; i < oc->n && dv->moves > 0; i++)
 		oc->items[i].is_unsent = false; /* a broker has got it, but wasn't the controller */
-	over(kw, oc);
+	over(dv, oc);
 }
 
 /* ---- whom to ask ----------------------------------------------------------------------------- */
@@ -229,99 +238,100 @@ static const struct broker_address *anybody(const struct kclient *kc)
 }
 
 /* Servers lock an account after a few refused logins, and a run repeats its requests. */
-static bool may_log_in(struct kafka_write *kw)
+static bool may_log_in(struct delivery *dv)
 {
 	struct err err = { 0 };
 
-	if (klogin_may_try(kw->kc, kw->broker, &err))
+	if (klogin_may_try(dv->kc, dv->broker, &err))
 		return true;
-	give_up(kw, err.text);
+	give_up(dv, err.text);
 	return false;
 }
 
-static void connect_to(struct kafka_write *kw, const struct broker_address *ad, bool asks_who)
+static void connect_to(struct delivery *dv, const struct broker_address *ad, bool asks_who)
 {
-	struct kclient *kc = kw->kc;
+	struct kclient *kc = dv->kc;
 	struct kconn_where where = kclient_where(kc, ad->id >= 0 ? ad->id : BROKER_NONE, ad->host, ad->port);
 
 	where.waits_for_turn = where.may_write = true;
-	kconn_free(&kw->conn);
-	kw->broker = where.broker;
-	kw->asks_who = asks_who;
-	kw->step = KWRITE_CONNECTING;
-	if (!may_log_in(kw))
+	kconn_free(&dv->conn);
+	dv->broker = where.broker;
+	dv->asks_who = asks_who;
+	dv->step = KWRITE_CONNECTING;
+	if (!may_log_in(dv))
 		return;
-	kw->conn = kconn_new(&where, kc->now);
-	kw->is_ready = true;
+	dv->conn = kconn_new(&where, kc->now);
+	dv->is_ready = true;
 }
 
-static void connect_to_target(struct kafka_write *kw)
+static void connect_to_target(struct delivery *dv)
 {
-	const struct kwrite_request *rq = kw->rq;
-	const struct kclient *kc = kw->kc;
+	const struct kwrite_request *rq = dv->rq;
+	const struct kclient *kc = dv->kc;
 	int32_t controller = kc->needs.has_controller ? kc->needs.controller : kc->controller;
 	const struct broker_address *ad = address_of(kc, rq->what.to == TO_BROKER ? rq->what.broker : controller);
 	bool is_for_any = rq->what.to == TO_CONTROLLER && (ad == NULL || kc->is_kraft);
 
-	kconn_free(&kw->conn);
-	kw->step = KWRITE_CONNECTING;
+	kconn_free(&dv->conn);
+	dv->step = KWRITE_CONNECTING;
 	if (is_for_any)
 		ad = anybody(kc);
 	if (ad)
-		connect_to(kw, ad, is_for_any && !kc->is_kraft);
+		connect_to(dv, ad, is_for_any && !kc->is_kraft);
 	else
-		give_up(kw, is_for_any ? "kafops knows no broker's address" : "the broker's address is unknown");
+		give_up(dv, is_for_any ? "kafops knows no broker's address" : "the broker's address is unknown");
 }
 
 /* A broker that can't reach the controllers is fenced, but still answers. No login: another host may have the address by now. */
-static void probe(struct kafka_write *kw, const struct retired_broker *retired)
+static void probe(struct delivery *dv, const struct retired_broker *retired)
 {
-	struct kconn_where where = kclient_where(kw->kc, retired->id, retired->host, retired->port);
+	struct kconn_where where = kclient_where(dv->kc, retired->id, retired->host, retired->port);
 
 	where.login = NULL;
 	where.cluster_id = NULL; /* any broker that answers there stops the request */
 	where.ready_timeout_ms = PROBE_MS;
-	kw->step = KWRITE_PROBING;
-	kw->conn = kconn_new(&where, kw->kc->now);
-	kw->is_ready = true;
+	dv->step = KWRITE_PROBING;
+	dv->conn = kconn_new(&where, dv->kc->now);
+	dv->is_ready = true;
 }
 
-static void probe_turn(struct kafka_write *kw)
+static void probe_turn(struct delivery *dv)
 {
-	const struct retired_broker *retired = kw->rq->what.items[0].retired;
+	const struct retired_broker *retired = dv->rq->what.items[0].retired;
 	struct err err = { 0 };
 
-	kw->is_ready = false;
-	if (!kconn_on_ready(kw->conn, kw->kc->now, &err))
-		connect_to_target(kw);
-	else if (kconn_state(kw->conn) == KCONN_READY)
-		give_up(kw, arena_printf(kw->rq->ar, "a broker still answers at %s:%d. Stop it first", retired->host, (int)retired->port));
+	dv->is_ready = false;
+	if (!kconn_on_ready(dv->conn, dv->kc->now, &err))
+		connect_to_target(dv);
+	else if (kconn_state(dv->conn) == KCONN_READY)
+		give_up(dv, arena_printf(dv->rq->ar, "a broker still answers at %s:%d. Stop it first", retired->host, (int)retired->port));
 }
 
-static void begin(struct kafka_write *kw, struct kwrite_request *rq)
+static struct delivery *begin(struct kclient *kc, struct kwrite_request *rq)
 {
 	const struct retired_broker *retired = rq->what.items[0].retired;
+	struct delivery *dv = mem_alloc(sizeof(*dv));
 
-	kw->rq = rq;
-	kw->moves = 0;
+	*dv = (struct delivery){ .kc = kc, .rq = rq };
 	if (retired && retired->host)
-		probe(kw, retired);
+		probe(dv, retired);
 	else
-		connect_to_target(kw);
+		connect_to_target(dv);
+	return dv;
 }
 
 /* ---- who is the controller? -------------------------------------------------------------------- */
 
-static void take_who(struct kafka_write *kw, const struct metadata *md)
+static void take_who(struct delivery *dv, const struct metadata *md)
 {
-	const struct broker_address *known = address_of(kw->kc, md->controller);
+	const struct broker_address *known = address_of(dv->kc, md->controller);
 
 	if (md->controller < 0) {
-		give_up(kw, "no broker is the controller at the moment. Try again in a moment");
+		give_up(dv, "no broker is the controller at the moment. Try again in a moment");
 		return;
 	}
-	if (md->controller == kw->broker && kw->moves > 0) {
-		give_up(kw, "the controller is moving. Try again in a moment");
+	if (md->controller == dv->broker && dv->moves > 0) {
+		give_up(dv, "the controller is moving. Try again in a moment");
 		return;
 	}
 	for (uint32_t i = 0; i < md->n_brokers; i++) {
@@ -330,208 +340,247 @@ static void take_who(struct kafka_write *kw, const struct metadata *md)
 		if (said.id != md->controller)
 			continue;
 		said = known ? *known : said;
-		mem_free(&kw->next.host);
-		kw->next = (struct broker_address){ said.id, mem_strdup(said.host), said.port };
-		kw->step = KWRITE_MOVES;
+		mem_free(&dv->next.host);
+		dv->next = (struct broker_address){ said.id, mem_strdup(said.host), said.port };
+		dv->step = KWRITE_MOVES;
 		return;
 	}
-	give_up(kw, "the controller is not among the live brokers. Try again in a moment");
+	give_up(dv, "the controller is not among the live brokers. Try again in a moment");
 }
 
 static void on_who(void *ctx, const struct kconn_answer *an)
 {
-	struct kafka_write *kw = ctx;
+	struct delivery *dv = ctx;
 	struct metadata md;
 	struct err err = { 0 };
 
 	if (an->err)
 		return; /* the turn sees to it */
-	if (wire_metadata_decode(an->rd, an->version, kw->rq->ar, &md, &err))
-		take_who(kw, &md);
+	if (wire_metadata_decode(an->rd, an->version, dv->rq->ar, &md, &err))
+		take_who(dv, &md);
 	else
-		give_up(kw, err.text);
+		give_up(dv, err.text);
 }
 
 /* ---- the request itself -------------------------------------------------------------------------- */
 
 static void on_answer(void *ctx, const struct kconn_answer *an)
 {
-	struct kafka_write *kw = ctx;
-	const struct kwrite_request *rq = kw->rq;
+	struct delivery *dv = ctx;
+	const struct kwrite_request *rq = dv->rq;
 	struct wire_results ds;
 	struct err err = { 0 };
 
 	if (an->err)
 		return;
-	kconn_limit_delivery(kw->conn, 0);
+	kconn_limit_delivery(dv->conn, 0);
 	if (!wire_change_decode(rq->codec, an->rd, an->version, rq->ar, &ds, &err)) {
-		give_up(kw, err.text);
-	} else if (is_forwarded(kw) && kafka_outcome_lost_controller(&ds)) {
-		give_up(kw, "the broker has lost the controller");
-	} else if (rq->what.to == TO_CONTROLLER && kafka_outcome_is_elsewhere(&ds) && kw->moves < KAFKA_WRITE_MOVES) {
-		kw->moves++;
-		kw->asks_who = true;
-		kw->step = KWRITE_CONNECTING; /* it is up: the turn asks it */
-		log_put(LOG_INFO, "kafka_write", "request %llu: %s is not the controller", (unsigned long long)rq->what.id, kconn_name(kw->conn));
+		give_up(dv, err.text);
+	} else if (is_forwarded(dv) && kafka_outcome_lost_controller(&ds)) {
+		give_up(dv, "the broker has lost the controller");
+	} else if (rq->what.to == TO_CONTROLLER && kafka_outcome_is_elsewhere(&ds) && dv->moves < KAFKA_WRITE_MOVES) {
+		dv->moves++;
+		dv->asks_who = true;
+		dv->step = KWRITE_CONNECTING; /* it is up: the turn asks it */
+		log_put(LOG_INFO, "kafka_write", "request %llu: %s is not the controller", (unsigned long long)rq->what.id, kconn_name(dv->conn));
 	} else {
-		over(kw, kafka_outcome_answered(rq->codec, &rq->what, kw->broker, an->version, &ds));
+		over(dv, kafka_outcome_answered(rq->codec, &rq->what, dv->broker, an->version, &ds));
 	}
 }
 
-static bool send_who(struct kafka_write *kw, struct err *err)
+static bool send_who(struct delivery *dv, struct err *err)
 {
-	struct kclient *kc = kw->kc;
+	struct kclient *kc = dv->kc;
 	int16_t version;
 
-	if (!request_choose(kc, kw->conn, WIRE_METADATA, &version, err))
+	if (!request_choose(kc, dv->conn, WIRE_METADATA, &version, err))
 		return false;
-	wire_metadata_encode(kconn_begin(kw->conn, WIRE_METADATA, version), version, (const char *const[]){ NULL }, 0);
-	kw->step = KWRITE_ASKED_WHO;
-	return kconn_send(kw->conn, kc->now, kclient_patience(kc), on_who, kw, err);
+	wire_metadata_encode(kconn_begin(dv->conn, WIRE_METADATA, version), version, (const char *const[]){ NULL }, 0);
+	dv->step = KWRITE_ASKED_WHO;
+	return kconn_send(dv->conn, kc->now, kclient_patience(kc), on_who, dv, err);
 }
 
 /* The gate has refused what was known then. This connection's own check comes later. */
-static bool map_allows(const struct kafka_write *kw, struct err *err)
+static bool map_allows(const struct delivery *dv, struct err *err)
 {
-	const struct klink *wrong = klinks_find_map(kw->kc, LINK_MAP_WRONG);
+	const struct klink *wrong = klinks_find_map(dv->kc, LINK_MAP_WRONG);
 
 	if (wrong)
 		return err_set(err, ERR_REFUSED, "%s", wrong->map_err.text);
-	if (kw->rq->what.to == TO_BROKER && kconn_map(kw->conn) == LINK_MAP_UNCHECKED)
-		return err_set(err, ERR_REFUSED, MAP_UNCHECKED_TEXT, kw->broker);
+	if (dv->rq->what.to == TO_BROKER && kconn_map(dv->conn) == LINK_MAP_UNCHECKED)
+		return err_set(err, ERR_REFUSED, MAP_UNCHECKED_TEXT, dv->broker);
 	return true;
 }
 
-static bool send_request(struct kafka_write *kw, struct err *err)
+static bool send_request(struct delivery *dv, struct err *err)
 {
-	struct kclient *kc = kw->kc;
-	const struct kwrite_request *rq = kw->rq;
-	dur_ms deadline = is_forwarded(kw) ? FORWARDED_DEADLINE_MS : rq->what.timeout_ms + kclient_patience(kc);
+	struct kclient *kc = dv->kc;
+	const struct kwrite_request *rq = dv->rq;
+	dur_ms deadline = is_forwarded(dv) ? FORWARDED_DEADLINE_MS : rq->what.timeout_ms + kclient_patience(kc);
 	int16_t version;
 
-	if (!map_allows(kw, err))
+	if (!map_allows(dv, err))
 		return false;
-	if (!kconn_choose(kw->conn, rq->codec->api, &version, err)) {
+	if (!kconn_choose(dv->conn, rq->codec->api, &version, err)) {
 		if (err->code != ERR_UNSUPPORTED || rq->what.api == REQUEST_DELETE_TOPICS)
 			return false;
 		/* With an error code, a run knows that more attempts won't help. */
-		give_up(kw, err->text);
-		for (size_t i = 0; i < kw->oc->n; i++)
-			kw->oc->items[i].kafka_error = WIRE_UNSUPPORTED_VERSION;
+		give_up(dv, err->text);
+		for (size_t i = 0; i < dv->oc->n; i++)
+			dv->oc->items[i].kafka_error = WIRE_UNSUPPORTED_VERSION;
 		return true;
 	}
-	rq->codec->encode(kconn_begin(kw->conn, rq->codec->api, version), &rq->what);
-	if (!kconn_send(kw->conn, kc->now, deadline, on_answer, kw, err))
+	rq->codec->encode(kconn_begin(dv->conn, rq->codec->api, version), &rq->what);
+	if (!kconn_send(dv->conn, kc->now, deadline, on_answer, dv, err))
 		return false;
 	if (rq->what.lease.path)
-		kconn_limit_delivery(kw->conn, deadline);
-	kw->step = KWRITE_SENT;
+		kconn_limit_delivery(dv->conn, deadline);
+	dv->step = KWRITE_SENT;
 	log_put(LOG_INFO, "kafka_write", "request %llu: %s v%d of %zu %ss, to %s", (unsigned long long)rq->what.id,
-		wire_api_get(rq->codec->api)->name, version, rq->what.n, rq->codec->noun, kconn_name(kw->conn));
+		wire_api_get(rq->codec->api)->name, version, rq->what.n, rq->codec->noun, kconn_name(dv->conn));
 	return true;
 }
 
 /* ---- turns ------------------------------------------------------------------------------------------ */
 
-static void conn_turn(struct kafka_write *kw)
+static void conn_turn(struct delivery *dv)
 {
 	struct err err = { 0 };
 
-	kw->is_ready = false;
-	if (!kconn_on_ready(kw->conn, kw->kc->now, &err)) {
-		klinks_take_failure(kw->kc, kw->conn, &err);
-		if (kw->step == KWRITE_SENT && is_forwarded(kw) && err.code == ERR_TIMEOUT)
-			give_up(kw, arena_printf(kw->rq->ar, "kafops has waited %d s", FORWARDED_DEADLINE_MS / 1000));
-		else if (kw->step != KWRITE_OVER && kw->step != KWRITE_MOVES)
-			give_up(kw, err.text);
+	dv->is_ready = false;
+	if (!kconn_on_ready(dv->conn, dv->kc->now, &err)) {
+		klinks_take_failure(dv->kc, dv->conn, &err);
+		if (dv->step == KWRITE_SENT && is_forwarded(dv) && err.code == ERR_TIMEOUT)
+			give_up(dv, arena_printf(dv->rq->ar, "kafops has waited %d s", FORWARDED_DEADLINE_MS / 1000));
+		else if (dv->step != KWRITE_OVER && dv->step != KWRITE_MOVES)
+			give_up(dv, err.text);
 		return;
 	}
-	if (kw->step != KWRITE_CONNECTING || kconn_state(kw->conn) != KCONN_READY)
+	if (dv->step != KWRITE_CONNECTING || kconn_state(dv->conn) != KCONN_READY)
 		return;
-	klogin_accepted(kw->kc);
-	kw->is_ready = true;
-	if (!(kw->asks_who ? send_who(kw, &err) : send_request(kw, &err)))
-		give_up(kw, err.text);
+	klogin_accepted(dv->kc);
+	dv->is_ready = true;
+	if (!(dv->asks_who ? send_who(dv, &err) : send_request(dv, &err)))
+		give_up(dv, err.text);
 }
 
 /* Makes the polls that show the change due. The session chooses the topics whose configs are read. */
-static void refresh(struct kafka_write *kw, struct outcome *oc)
+static void refresh(struct delivery *dv, struct outcome *oc)
 {
-	const struct request *rq = &kw->rq->what;
+	const struct request *rq = &dv->rq->what;
 
 	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
 		if (rq->refreshes >> kind & 1)
-			schedule_changed(kw->kc->polls, kind, rq->broker, kw->kc->now);
+			schedule_changed(dv->kc->polls, kind, rq->broker, dv->kc->now);
 	for (size_t i = 0; (rq->refreshes & ASK_TOPIC_CONFIGS) && i < oc->n; i++)
 		if (rq->items[i].topic[0] != '\0')
 			oc->items[i].configured_topic = mem_strdup(rq->items[i].topic);
 }
 
 /* What is due after a turn of the connection. */
-static void act(struct kafka_write *kw)
+static void act(struct delivery *dv)
 {
-	if (kw->step == KWRITE_MOVES) {
-		connect_to(kw, &kw->next, false);
-	} else if (kw->step == KWRITE_OVER) {
-		struct outcome *oc = kw->oc;
+	if (dv->step == KWRITE_MOVES) {
+		connect_to(dv, &dv->next, false);
+	} else if (dv->step == KWRITE_OVER) {
+		struct outcome *oc = dv->oc;
 
-		kconn_free(&kw->conn);
-		kw->oc = NULL;
-		refresh(kw, oc);
-		tell(kw, &kw->rq, oc);
+		kconn_free(&dv->conn);
+		dv->oc = NULL;
+		refresh(dv, oc);
+		tell(dv->kc, &dv->rq, oc);
 	}
 }
 
-static bool is_due(const struct kafka_write *kw)
+static bool is_due(const struct delivery *dv)
 {
-	mono_ms due = kconn_deadline(kw->conn);
+	mono_ms due = kconn_deadline(dv->conn);
 
-	return kw->is_ready || (due.ms && kw->kc->now.ms >= due.ms);
+	return dv->is_ready || (due.ms && dv->kc->now.ms >= due.ms);
 }
 
 /* The connection and the login take time, and the process may have been suspended since the gate's check. */
-static void check_lease(struct kafka_write *kw)
+static void check_lease(struct delivery *dv)
 {
-	const struct request_lease *lease = &kw->rq->what.lease;
+	const struct request_lease *lease = &dv->rq->what.lease;
 
-	if (!lease->path || kw->step == KWRITE_OVER || (!is_due(kw) && kw->kc->now.ms < kw->lease_check_at.ms))
+	if (!lease->path || dv->step == KWRITE_OVER || (!is_due(dv) && dv->kc->now.ms < dv->lease_check_at.ms))
 		return;
-	kw->lease_check_at.ms = kw->kc->now.ms + LEASE_CHECK_MS;
+	dv->lease_check_at.ms = dv->kc->now.ms + LEASE_CHECK_MS;
 	if (lease_is_lost(lease->path, lease->token))
-		give_up(kw, "this process no longer drives the run");
+		give_up(dv, "this process no longer drives the run");
+}
+
+static void advance(struct delivery *dv)
+{
+	do {
+		if (dv->conn)
+			check_lease(dv);
+		if (dv->conn && dv->step != KWRITE_OVER && is_due(dv))
+			(dv->step == KWRITE_PROBING ? probe_turn : conn_turn)(dv);
+		if (dv->conn && dv->step != KWRITE_OVER && kconn_awaits_turn(dv->conn))
+			may_log_in(dv);
+		act(dv);
+	} while (dv->rq && (!dv->conn || is_due(dv)));
+}
+
+static void drop_ended(struct kafka_write *kw)
+{
+	size_t n_kept = 0;
+
+	for (size_t i = 0; i < kw->n_active; i++) {
+		struct delivery *dv = kw->active[i];
+
+		if (dv->rq) {
+			kw->active[n_kept++] = dv;
+			continue;
+		}
+		mem_free(&dv->next.host);
+		mem_free(&dv);
+	}
+	kw->n_active = n_kept;
+}
+
+static bool may_begin(const struct kafka_write *kw)
+{
+	if (!kw->waiting || klinks_find_map(kw->kc, LINK_MAP_PENDING))
+		return false;
+	return kw->n_active == 0 || kw->active[0]->rq->what.id == kw->waiting->what.id;
 }
 
 void kafka_write_turn(struct kafka_write *kw)
 {
-	bool may_begin = !klinks_find_map(kw->kc, LINK_MAP_PENDING);
-	struct kwrite_request *rq;
+	for (size_t i = 0; i < kw->n_active; i++)
+		advance(kw->active[i]);
+	drop_ended(kw);
+	while (may_begin(kw)) {
+		struct delivery *dv = begin(kw->kc, take_request(kw));
 
-	for (;;) {
-		if (kw->conn)
-			check_lease(kw);
-		if (kw->conn && kw->step != KWRITE_OVER && is_due(kw))
-			(kw->step == KWRITE_PROBING ? probe_turn : conn_turn)(kw);
-		if (kw->conn && kw->step != KWRITE_OVER && kconn_awaits_turn(kw->conn))
-			may_log_in(kw);
-		if (kw->rq)
-			act(kw);
-		if (!kw->rq && may_begin && (rq = take_request(kw)) != NULL)
-			begin(kw, rq);
-		else if (!kw->rq || (kw->conn && !is_due(kw)))
-			return;
+		*array_push(kw->active, kw->n_active, kw->cap_active) = dv;
+		advance(dv);
+		drop_ended(kw);
 	}
 }
 
-struct kconn *kafka_write_conn(const struct kafka_write *kw)
+size_t kafka_write_count(const struct kafka_write *kw)
 {
-	return kw->conn;
+	return kw ? kw->n_active : 0;
+}
+
+struct kconn *kafka_write_conn(const struct kafka_write *kw, size_t index)
+{
+	return kw->active[index]->conn;
 }
 
 void kafka_write_watch(struct kafka_write *kw)
 {
-	kclient_watch(kw->kc, kw->conn, &kw->is_ready);
-	if (kw->conn && kw->rq->what.lease.path)
-		kclient_wake_at(kw->kc, kw->lease_check_at);
+	for (size_t i = 0; i < kw->n_active; i++) {
+		struct delivery *dv = kw->active[i];
+
+		kclient_watch(kw->kc, dv->conn, &dv->is_ready);
+		if (dv->rq->what.lease.path)
+			kclient_wake_at(kw->kc, dv->lease_check_at);
+	}
 }
 
 /* ---- life --------------------------------------------------------------------------------------------- */
@@ -548,23 +597,24 @@ void kafka_write_end(struct kafka_write *kw)
 {
 	struct kwrite_request *rq;
 
-	if (kw->rq) {
-		if (kw->step != KWRITE_OVER)
-			give_up(kw, "kafops exited");
-		act(kw);
+	for (size_t i = 0; i < kw->n_active; i++) {
+		if (kw->active[i]->step != KWRITE_OVER)
+			give_up(kw->active[i], "kafops exited");
+		act(kw->active[i]);
 	}
+	drop_ended(kw);
 	pthread_mutex_lock(&kw->kc->lock);
 	kafka_write_take_inbox(kw);
 	pthread_mutex_unlock(&kw->kc->lock);
 	while ((rq = take_request(kw)) != NULL)
-		tell(kw, &rq, kafka_outcome_of_all(&rq->what, OUTCOME_REFUSED, "nothing was sent: kafops exited"));
+		tell(kw->kc, &rq, kafka_outcome_of_all(&rq->what, OUTCOME_REFUSED, "nothing was sent: kafops exited"));
 }
 
 void kafka_write_free(struct kafka_write **pp)
 {
 	if (!*pp)
 		return;
-	assert(!(*pp)->rq && !(*pp)->conn && !(*pp)->in && !(*pp)->waiting);
-	mem_free(&(*pp)->next.host);
+	assert((*pp)->n_active == 0 && !(*pp)->in && !(*pp)->waiting);
+	mem_free(&(*pp)->active);
 	mem_free(pp);
 }

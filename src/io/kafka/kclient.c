@@ -210,7 +210,7 @@ static void thread_main(void *arg)
 		recheck_turn(kc);
 		if (kc->write)
 			kafka_write_turn(kc->write);
-		klogin_turn(kc, kc->write ? kafka_write_conn(kc->write) : NULL);
+		klogin_turn(kc);
 		if (kc->is_list_new)
 			continue;
 		guarded_turn(kc->guard);

@@ -71,10 +71,13 @@ static void note_connect_time(struct klink *ln)
 		ln->connect_time = mono_since(ln->kc->now, ln->listened);
 }
 
-void klogin_turn(struct kclient *kc, struct kconn *write)
+void klogin_turn(struct kclient *kc)
 {
-	bool is_safe = kc->is_login_proven && is_any_up(kc, NULL), is_taken = write && kconn_has_turn(write);
+	bool is_safe = kc->is_login_proven && is_any_up(kc, NULL), is_taken = false;
+	size_t n_writes = kafka_write_count(kc->write);
 
+	for (size_t i = 0; i < n_writes; i++)
+		is_taken |= kconn_has_turn(kafka_write_conn(kc->write, i));
 	for (size_t i = 0; i < kc->n_links; i++)
 		is_taken |= kc->links[i]->conn && kconn_has_turn(kc->links[i]->conn);
 	for (size_t i = 0; i < kc->n_links; i++)
@@ -83,12 +86,13 @@ void klogin_turn(struct kclient *kc, struct kconn *write)
 		shared_login_undecided(&kc->opt.config->login);
 	kc->has_shared_turn &= is_taken;
 	kc->login_recheck = (mono_ms){ 0 };
-	for (size_t i = 0; i <= kc->n_links && (is_safe || !is_taken); i++) {
-		struct kconn *conn = i == 0 ? write : kc->links[i - 1]->conn;
+	for (size_t i = 0; i < n_writes + kc->n_links && (is_safe || !is_taken); i++) {
+		const struct klink *ln = i < n_writes ? NULL : kc->links[i - n_writes];
+		struct kconn *conn = ln ? ln->conn : kafka_write_conn(kc->write, i);
 
 		if (!conn || !kconn_awaits_turn(conn))
 			continue;
-		if (!is_safe && !has_shared_turn(kc, i == 0 ? 0 : kc->links[i - 1]->connect_time))
+		if (!is_safe && !has_shared_turn(kc, ln ? ln->connect_time : 0))
 			break;
 		kconn_give_turn(conn, kc->now);
 		is_taken = true;

@@ -190,7 +190,7 @@ const char *klink_why(const struct klink *ln);
 /* When this connection may begin, for the sake of its login; {0}: at any time. */
 mono_ms klogin_due(const struct klink *ln);
 /* Lets the connections log in that may do so now. `write` is the connection of kafka_write, or NULL. */
-void klogin_turn(struct kclient *kc, struct kconn *write);
+void klogin_turn(struct kclient *kc);
 /* False: the login was refused, and this broker must not get it again yet. */
 bool klogin_may_try(const struct kclient *kc, int32_t broker, struct err *err);
 void klogin_accepted(struct kclient *kc);
@@ -242,7 +242,8 @@ struct kafka_write *kafka_write_new(struct kclient *kc);
 void kafka_write_take_inbox(struct kafka_write *kw);
 /* As far as possible without waiting. */
 void kafka_write_turn(struct kafka_write *kw);
-struct kconn *kafka_write_conn(const struct kafka_write *kw); /* NULL between requests */
+size_t kafka_write_count(const struct kafka_write *kw); /* requests under way; `kw` may be NULL */
+struct kconn *kafka_write_conn(const struct kafka_write *kw, size_t index);
 void kafka_write_watch(struct kafka_write *kw); /* as kclient_watch */
 /* Tells of all that is not over. To be called before kafka_write_free by the kafka thread when it ends. */
 void kafka_write_end(struct kafka_write *kw);

@@ -360,6 +360,10 @@ static void put_progress(struct confirm_page *cp)
 			": %zu of %zu %s. kafops continues at %s. Press x to stop.",
 			sum.n[ITEM_DONE], n, command_done(cm->ops, cp->fa->cl, false),
 			UNITS_MOMENT(cp->cg->retry_at, cp->fa->now));
+	else if (change_awaits_brokers(cp->cg, cp->fa->cl))
+		put(cp, CELL_BUSY, "%zu of %zu %s. Waiting for current data: %s. Press x to stop.",
+			sum.n[ITEM_DONE], n, command_done(cm->ops, cp->fa->cl, false),
+			cluster_stale_reason(cp->fa->cl));
 	else if (cp->cg->step == CHANGE_SENDING)
 		put(cp, CELL_BUSY,
 			"Sending: %s%zu of %zu answered, %zu without an answer yet, %zu not sent "

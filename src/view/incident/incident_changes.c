@@ -104,6 +104,14 @@ void incident_read_changes(struct incident_draft *dr)
 		add_request(dr, change, command_key(key, change->at));
 		add_requests(dr, change);
 	}
+	/* The line of a change already has its outcome. */
+	for (size_t i = 0; i < journal->n; i++) {
+		const struct record *re = journal->records[i];
+		const struct record *change = map_find(dr->changes, record_id_text(id, re->id));
+
+		if (change && re->phase == RECORD_OUTCOME)
+			add_request(dr, change, command_key(key, re->at));
+	}
 }
 
 void incident_free_changes(struct incident_draft *dr)

@@ -612,22 +612,6 @@ static void after_the_quotas_delay_only_the_confirmed_topics_are_sent_again(void
 	world_free(w);
 }
 
-static void stale_facts_prolong_the_wait_for_the_quota_but_not_for_ever(void **state)
-{
-	struct world *w = world_of_five(2);
-
-	must_send(w);
-	assert_true(answer(w, OUTCOME_REFUSED, ERROR_OVER_QUOTA, "over the quota"));
-	fixture_new_epoch(w->fx);
-	w->fx->at += 5000;
-	look(w);
-	assert_true(change_awaits_quota(w->cg));
-	w->fx->at += 30000;
-	look(w);
-	assert_int_equal(command_totals(w->cg->cm).n[ITEM_NOT_SENT], 5);
-	world_free(w);
-}
-
 static void a_stop_ends_the_wait_for_the_quota_at_once(void **state)
 {
 	struct world *w = world_of_five(2);
@@ -1094,7 +1078,6 @@ UNIT_MAIN()
 		cmocka_unit_test(groups_go_one_after_the_answer_of_the_other),
 		cmocka_unit_test(queued_topics_are_deleted_when_none_of_them_exists),
 		cmocka_unit_test(after_the_quotas_delay_only_the_confirmed_topics_are_sent_again),
-		cmocka_unit_test(stale_facts_prolong_the_wait_for_the_quota_but_not_for_ever),
 		cmocka_unit_test(a_stop_ends_the_wait_for_the_quota_at_once),
 		cmocka_unit_test(an_operator_stops_between_two_groups),
 		cmocka_unit_test(an_outcome_that_is_not_known_stops_the_rest),

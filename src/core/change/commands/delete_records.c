@@ -425,6 +425,7 @@ const struct command_ops command_delete_records = {
 	.item_ms = 20, /* a broker writes a checkpoint for each log */
 	.apply_ms = 5000,
 	.is_per_broker = true,
+	.is_parallel = true,
 	.is_local = true,
 	.parameter = &parameter,
 	.view = "topics",

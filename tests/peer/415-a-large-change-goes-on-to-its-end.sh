@@ -1,0 +1,60 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# A change of many items waits out the lag that its own requests cause, but not for ever.
+
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+readonly profile=(--config "$scratch/config" --cluster p)
+printf '[profile p]\nmany-percent = 100\nmany-topics = 100\ngroup-topics = 1\n' >"$scratch/config"
+
+brokers_with '{kraft: true, brokers: {"1": {}, "2": {}, "3": {}}, topics: {other: {partitions: {"0": {}}}}}'
+harness_env+=(JITTER_ONLY=none JITTER_LEAP="$scratch/leap" LD_PRELOAD="$top_builddir/tests/tools/jitter.so"
+    ASAN_OPTIONS="$ASAN_OPTIONS:log_path=$scratch/asan.san:verify_asan_link_order=0")
+
+# delete_all PREFIX COUNT: prints the exit status, and how many topics Kafka has accepted.
+delete_all()
+{
+    alone delete "${profile[@]}" --topic "$1.*" --operate --execute --expect-count "$2" >"$scratch/answer.log" 2>&1
+    echo "$? $(grep -cE "^$1[0-9]+ +(requested|deleted)" "$scratch/answer.log")"
+}
+
+# begin PREFIX FAULT: starts to delete 20 topics. The brokers' caches stop at the first request.
+begin()
+{
+    given "{topics: ([range(20) | {key: \"$1\\(.)\", value: {partitions: {\"0\": {end: 0}}}}] | from_entries)}"
+    inject '{request: "delete", times: 1, then: {brokers: {"*": {frozen: true}}}}'
+    inject "$2"
+    forget_requests
+    : >"$scratch/answer.log"
+    delete_all "$1" 20 >"$scratch/result" &
+    deleting=$!
+}
+is_waiting() { warns 'of 20 topics deleted. Waiting for current data: '; }
+has_reported_thrice() { [ "$(grep -c ': 0 of 20 topics deleted' "$scratch/answer.log")" -ge 3 ]; }
+catch_up() { no_faults && given '{brokers: {"*": {frozen: false}}}'; }
+
+begin a '{request: "delete", delay: 1}'
+ok 'a deletion waits for brokers that lag, and says so' poll is_waiting
+catch_up
+wait "$deleting"
+is '... and then goes on to its end' "$(<"$scratch/result")" '0 20'
+
+begin b '{request: "delete", executed: true, drop: true, times: 1}'
+poll has_reported_thrice
+catch_up
+wait "$deleting"
+is 'it also waits until they show the outcome of a request without an answer' "$(<"$scratch/result")" '0 20'
+
+begin c '{request: "delete", delay: 1}'
+poll is_waiting
+ln -s 61 "$scratch/leap"
+wait "$deleting"
+sent=$(requests delete)
+is 'it ends if the brokers never catch up' "$(<"$scratch/result")" "5 $sent"
+ok '... and has the count of the rest' warns "run the command with: --expect-count $((20 - sent))"
+catch_up
+ok '... which the events have too' grep -q "delete-topics: $((20 - sent)) topics refused or not sent" <(alone events)
+is 'that count deletes the rest' "$(delete_all c $((20 - sent)))" "0 $((20 - sent))"
+done_testing
