@@ -43,6 +43,14 @@ isr t12 '[2]'
 is 'an older fault hides no newer one' "$(verdict_from 1) $(verdict_from 3)" '3 "wait" 3 "wait"'
 
 given '{brokers: {"1": {frozen: false}, "2": {frozen: true}}}'
+isr t11 null
 isr t12 null
-is "one peer's old cache outvotes no source" "$(verdict_from 1)" '0 "safe"'
+is "one peer's old cache raises no alarm" "$(answer_of '.items[].status' status)" '0 "ok"'
+
+# The answers are the same as before, but now broker 2 is right.
+given '{brokers: {"2": {frozen: false}}}'
+given '{brokers: {"1": {frozen: true}, "3": {frozen: true}}}'
+isr t12 '[2]'
+is 'two old caches permit no stop' "$(answer_of .verdict safe-to-stop 2 --timeout 3s)" '5 "unknown"'
+ok '... and the answer says why' warns 'another broker reports more replicas out of sync'
 done_testing

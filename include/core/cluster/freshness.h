@@ -20,7 +20,7 @@ struct partition;
 struct confirmation {
 	bool is_required;        /* false: the cluster has no such source, or this is a recording */
 	bool is_source_changing; /* another broker is about to replace its answer */
-	bool is_contradicted;    /* each of them shows more replicas out of sync */
+	bool is_contradicted;    /* one of them shows more replicas out of sync */
 	mono_ms as_of;           /* they had nothing newer or worse by then; {0}: not yet */
 	int32_t controller;      /* that those without an older cache name; else BROKER_NONE */
 	mono_ms controller_as_of; /* {0}: no other broker has answered */
@@ -78,6 +78,9 @@ struct evidence evidence_for(const struct cluster *cl, unsigned needs);
 struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms asked);
 /* Why EVIDENCE_CONTROLLER passes without a probe, or NULL. */
 const char *cluster_controller_unchecked(const struct cluster *cl);
+/* Either the source of Metadata or another broker has an old cache. */
+bool cluster_is_contradicted(const struct cluster *cl);
+#define CONTRADICTED_TEXT "another broker reports more replicas out of sync"
 /* The partitions were read before the last doubt about the source ended. */
 bool cluster_awaits_rereading(const struct cluster *cl);
 /* All partitions show what happened before this time. */

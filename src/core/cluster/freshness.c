@@ -330,7 +330,7 @@ static bool is_confirmed(const struct cluster *cl, mono_ms asked)
 
 	if (!confirmation->is_required)
 		return true;
-	if (confirmation->as_of.ms < asked.ms || confirmation->is_contradicted)
+	if (confirmation->as_of.ms < asked.ms)
 		return false;
 	/* The peers may still be answering, so a faster reading must not shorten their time. */
 	dur_ms round_trip = dur_longer(cl->metadata_fact.round_trip, cl->previous_round_trip);
@@ -363,6 +363,11 @@ struct evidence evidence_for(const struct cluster *cl, unsigned needs)
 	return found;
 }
 
+bool cluster_is_contradicted(const struct cluster *cl)
+{
+	return cl->confirmation.is_required && cl->confirmation.is_contradicted;
+}
+
 /* Rules V1, V3 and V11. */
 struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms asked)
 {
@@ -373,6 +378,8 @@ struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms
 		is_older |= awaits_controller_probe(cl, asked);
 	if (needs & EVIDENCE_CONFIRMED)
 		is_older |= !is_confirmed(cl, asked);
+	if (!found.gap && (needs & EVIDENCE_CONFIRMED) && cluster_is_contradicted(cl))
+		return (struct evidence){ GAP_PENDING, CONTRADICTED_TEXT, pending.advice };
 	if (!found.gap && is_older)
 		return pending;
 	return found;
@@ -559,6 +566,8 @@ const char *cluster_moves_failure(const struct cluster *cl)
 {
 	if (cluster_shows_moves(cl))
 		return NULL;
+	if (cl->reassigning_fact.know == KNOW_ABSENT && cl->is_other_server)
+		return "this server doesn't report reassignments";
 	if (cl->reassigning_fact.know == KNOW_ABSENT)
 		return "brokers report reassignments only from Kafka 2.4 on";
 	return cl->reassigning_fact.know == KNOW_UNREADABLE ? why_text(cl->reassigning_why) : NULL;

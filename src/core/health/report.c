@@ -477,9 +477,12 @@ static void find_refused(struct survey *su)
 	add(su, kind, su->in->n_unlisted > 0, "listed topics only");
 	add(su, kind, cl->kraft.quorum_fact.know == KNOW_UNREADABLE, "controllers unknown");
 	add(su, kind, partitions(su, PT_MIN_UNKNOWN) > 0, "min ISR unknown");
+	add(su, kind, cluster_is_contradicted(cl), CONTRADICTED_TEXT);
 	add(su, kind, lacks_disks, "log dirs unknown");
 	add(su, kind, !cluster_shows_moves(cl), "moves unknown");
-	if (health_uses_default_min_isr(cl))
+	if (health_uses_default_min_isr(cl) && cl->is_other_server)
+		add(su, kind, 1, "topic configs not read without a lasting state folder");
+	else if (health_uses_default_min_isr(cl))
 		add(su, kind, 1, "ZooKeeper not watched without a lasting state folder");
 	else if (evidence_for(cl, EVIDENCE_PROBE).gap == GAP_UNPROBED)
 		add(su, kind, 1, "ZooKeeper not checked");

@@ -436,7 +436,8 @@ static void check_freshness(struct stop_survey *su)
 	if (cl->n_links_up == 0 && cluster_brokers_up(cl) > 0)
 		doubt(su, STOP_UNREACHED, BROKER_NONE, NULL);
 	if (evidence.gap == GAP_PENDING)
-		doubt(su, STOP_PENDING, BROKER_NONE, NULL);
+		doubt(su, STOP_PENDING, BROKER_NONE,
+			cluster_is_contradicted(cl) ? CONTRADICTED_TEXT : NULL);
 	else if (evidence.gap == GAP_HUNG_CONTROLLER)
 		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
 	else if (evidence.gap == GAP_UNPROBED)
@@ -467,13 +468,15 @@ static void check_controller(struct stop_survey *su)
 	struct whatif_doubt unprobed = { .kind = STOP_UNPROBED_CONTROLLER,
 		.why = cluster_controller_unchecked(cl),
 		.is_lasting = cl->reassigning_fact.is_forbidden };
+	const char *why_unreadable =
+		cl->controller_fact.know == KNOW_UNREADABLE ? cl->controller_why : NULL;
 
 	if (unprobed.why && cl->reassigning_fact.know == KNOW_UNREADABLE)
 		survey_gap(su, UNCHECKED_CONTROLLER, unprobed);
 	if (!behaviour_of(cl)->has_quorum && !cluster_in_migration(cl) &&
 		(cl->controller_fact.know != KNOW_PRESENT || cluster_controller_is_denied(cl) ||
 			!runs(su, cl->controller.broker)))
-		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
+		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, why_unreadable);
 	if (problems && problems_poison(problems) > 0)
 		doubt(su, STOP_CRITICAL_PROBLEM, BROKER_NONE,
 			problem_kind_name(problems_at(problems, 0)->kind));
@@ -562,7 +565,7 @@ static enum stop_verdict verdict_of(const struct whatif *wi)
 	for (size_t i = 0; i < wi->n && verdict != STOP_NEVER; i++)
 		if (effect_blocks(&wi->effects[i]))
 			verdict = wi->effects[i].is_lasting ? STOP_NEVER : STOP_WAIT;
-	if (verdict == STOP_WAIT && (whatif_lacks_right(wi) || wi->doubt.kind == STOP_OTHER_SERVER))
+	if (verdict == STOP_WAIT && whatif_lacks_right(wi))
 		return STOP_UNKNOWN;
 	return verdict == STOP_SAFE && wi->doubt.kind != STOP_NO_DOUBT ? STOP_UNKNOWN : verdict;
 }

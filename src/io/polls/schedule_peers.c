@@ -171,7 +171,7 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 	note_confirmed(sched, &tally);
 	return (struct confirmation){ .is_required = true,
 		.is_source_changing = source_has_next(sched),
-		.is_contradicted = tally.n_worse > 0 && tally.n_worse == tally.n_answers,
+		.is_contradicted = tally.n_worse > 0,
 		.as_of = source->confirmed,
 		.controller = tally.controller,
 		.controller_as_of = tally.as_of };

@@ -173,7 +173,8 @@ static bool must_list_all(const struct source_check *source, int32_t id)
 const struct poll_subjects *schedule_sample(struct schedule *sched, int32_t id)
 {
 	struct polled_broker *br = target_find(sched, id);
-	bool is_whole = must_list_all(&sched->source, id);
+	/* A sample would end the peer's contradiction, although the peer may be right. */
+	bool is_whole = must_list_all(&sched->source, id) || (br && br->view.has_hidden_fault);
 
 	if (br)
 		br->is_asked_whole = is_whole;
@@ -223,5 +224,6 @@ void sample_take_whole(struct schedule *sched, struct polled_broker *br,
 		return;
 	}
 	sample_end_whole(sched);
-	slot_plan(sched, &br->slots[POLL_PEER_METADATA], 0, now); /* a sample follows as usual */
+	if (!view->has_hidden_fault) /* a sample follows as usual */
+		slot_plan(sched, &br->slots[POLL_PEER_METADATA], 0, now);
 }
