@@ -315,7 +315,7 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 			batch_warn(job, "can't read the reassignments: %s", cluster_moves_failure(job->cl));
 			return true;
 		}
-		batch_note(job, "Reassignments are unknown, because brokers report them only from Kafka 2.4 on.");
+		batch_note(job, "Reassignments are unknown, because %s.", cluster_moves_failure(job->cl));
 	}
 	return is_partial || asked_has_failed(&as->zookeeper) || asked_has_failed(&as->brokers);
 }

@@ -47,6 +47,10 @@ state kraft
 printf '[profile prod]\ncluster-id = other\n' >"$scratch/config"
 is '... and nothing in the wrong cluster' \
     "$(result --until deleted --topic x --config "$scratch/config" --cluster prod)" '3 false'
+inject '{broker: 2, hold: true}'
+ok 'a broker that never answers is named, and not the short time of health' \
+    grep -q 'not healthy after.*broker 2' <(alone wait --until healthy --for 3s 2>&1)
+no_faults
 ok 'wait needs --until' says_once 'Write --until healthy' 2 "$KAFOPS" wait --bootstrap-server "$address"
 
 state zookeeper-down

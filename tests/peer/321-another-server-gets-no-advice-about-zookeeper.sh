@@ -22,6 +22,9 @@ is 'a stop that takes a partition offline is never safe' "$(verdict 2)" '3 "neve
 is "an ISR that the server may not keep doesn't make a stop safe" "$(verdict 1)" '5 "unknown"'
 ok '... and the answer says why' grep -q "isn't Apache Kafka" <(alone safe-to-stop 1 2>&1)
 is '... without advice about ZooKeeper' "$(names_zookeeper safe-to-stop 1)" 0
+given '{topics: {pair: {partitions: {"0": {replicas: [1, 3]}}}}, brokers: {"3": {up: false}}}'
+is 'an outage that a stopped broker causes is certain too' "$(verdict 1)" '3 "wait"'
+given '{topics: {pair: null}, brokers: {"3": {up: true}}}'
 is 'a healthy server is OK' "$(answer_of '.items[].status' status)" '0 "ok"'
 is '... and its status says nothing about ZooKeeper' "$(names_zookeeper status --output nagios)" 0
 
@@ -33,6 +36,10 @@ no_faults
 given '{names_controller: false}'
 is 'a server without a controller gets no advice about ZooKeeper' "$(names_zookeeper status)" 0
 given '{names_controller: true}'
+
+given '{apis: {offsets: null}, groups: {billing: {offsets: {orders: {"0": 40}}}}}'
+ok "a request that the server lacks isn't blamed on a silent leader" grep -q "ListOffsets.*support" <(alone groups 2>&1)
+given '{apis: {offsets: [0, 2]}, groups: {billing: null}}'
 
 given '{apis: {produce: null}, id: "redpanda.5f3a9c1e-77"}'
 is "Redpanda's id shows the same" "$(verdict 2) $(verdict 1) $(names_zookeeper safe-to-stop 1)" '3 "never" 5 "unknown" 0'

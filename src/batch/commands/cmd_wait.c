@@ -3,6 +3,7 @@
 #include "app/exit.h"
 #include "app/runs/runner.h"
 #include "base/map.h"
+#include "base/minmax.h"
 #include "batch/failed_runs.h"
 #include "batch/groups.h"
 #include "batch/open_runs.h"
@@ -96,17 +97,17 @@ static void check_health(struct waiting *wa)
 		return;
 	}
 	wa->healthy_since = mono_earliest(wa->healthy_since, job->mono);
-	if (mono_since(job->mono, wa->healthy_since) < HEALTHY_FOR_MS) {
-		add_pending(wa, NULL, "the cluster has been healthy for less than 5 s");
-		return;
-	}
-	if (awaits_first_config(job))
-		add_pending(wa, NULL, "no broker has reported a topic's config yet");
 	for (size_t i = 0; i < job->cl->n_brokers; i++)
 		if (cluster_broker_accepts(job->cl->brokers[i]) != KNOW_PRESENT)
 			add_pending(wa, NULL,
 				arena_printf(job->ar, "broker %d hasn't accepted a connection yet",
 					job->cl->brokers[i]->id));
+	if (wa->n_pending > 0)
+		return;
+	if (mono_since(job->mono, wa->healthy_since) < HEALTHY_FOR_MS)
+		add_pending(wa, NULL, "the cluster has been healthy for less than 5 s");
+	else if (awaits_first_config(job))
+		add_pending(wa, NULL, "no broker has reported a topic's config yet");
 }
 
 /* A deletion that ended before this command says nothing about a topic that still exists. */
@@ -380,6 +381,22 @@ static void note_aborted(struct waiting *wa, const struct consumer_group *gr,
 	wa->may_pass_aborted |= gr->n_members > 0;
 }
 
+/* The start offset trails by the last batch, so only Kafka's lag counts the unread records. */
+static struct backlog_of_partition check_share(
+	struct waiting *wa, const struct group_partition *pa, int64_t n_offsets)
+{
+	struct backlog_of_partition left = { 0 };
+
+	if (pa->lag == 0 || (pa->offset >= 0 && n_offsets <= MARKER_LAG))
+		return left;
+	if (pa->lag > 0)
+		left.n = MIN(pa->lag, n_offsets);
+	else
+		left.why = arena_printf(
+			wa->job->ar, "Kafka reports no lag for %s", name_of(wa, pa->log));
+	return left;
+}
+
 static struct backlog_of_partition check_partition(
 	struct waiting *wa, const struct consumer_group *gr, const struct group_partition *pa)
 {
@@ -411,7 +428,7 @@ static struct backlog_of_partition check_partition(
 	if (next.kind == NEXT_NOTHING || left.n <= 0)
 		return none;
 	if (gr->type == GROUP_SHARE)
-		return pa->lag == 0 || (pa->offset >= 0 && left.n <= MARKER_LAG) ? none : left;
+		return check_share(wa, pa, left.n);
 	if (next.kind == NEXT_UNFETCHED)
 		return check_unfetched(wa, pa, left.n);
 	if (next.kind == NEXT_HELD)

@@ -322,6 +322,11 @@ int64_t log_latest_offset_at(
 		probed_offset(log, log->earlier_probes, log->n_earlier_probes, time));
 }
 
+static bool is_slow(const struct broker *br)
+{
+	return br && cluster_broker_accepts(br) == KNOW_PRESENT && br->link.latency >= LINK_SLOW_MS;
+}
+
 const char *log_failure(const struct cluster *cl, const struct partition_log *log)
 {
 	const struct partition *pt = cluster_partition_find(cl, log->topic, log->partition);
@@ -341,6 +346,10 @@ const char *log_failure(const struct cluster *cl, const struct partition_log *lo
 		return "its records have no timestamps";
 	if ((log->error < 0 || log->error == ERROR_TIMED_OUT) && cluster_has_tiering(cl))
 		return "its leader reports an error, perhaps of remote storage";
+	if (leader && leader->failure && !leader->is_unreachable)
+		return leader->failure;
+	if (leader && leader->failure && is_slow(cluster_broker_find(cl, live_leader(pt))))
+		return "its leader is slow";
 	if (leader && leader->failure)
 		return "its leader doesn't answer";
 	if (leader && leader->has_slow_search)

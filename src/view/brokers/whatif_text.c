@@ -353,7 +353,8 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 		return doubt_printf(ar, "See the ids with kafops brokers.",
 			"No broker or controller has the id %d", node);
 	case STOP_UNREAD:
-		return doubt_printf(ar, again, "The state of topic %s is unknown", doubt->topic);
+		return doubt_printf(ar, doubt->why ? "See kafops status." : again,
+			"The state of topic %s is unknown", doubt->topic);
 	case STOP_OTHER_SERVER:
 		return (struct doubt_text){
 			"This server isn't Apache Kafka, so it may report a replica as in sync "
@@ -379,6 +380,9 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 			"Use a login that may describe all topics, or wait for the deletions.",
 			"Broker %d has replicas of topics that " UNLISTED_WHY, node);
 	case STOP_NO_CONTROLLER:
+		if (doubt->why)
+			return (struct doubt_text){ "Can't read /controller",
+				"See kafops status." };
 		return (struct doubt_text){ "No controller works, so no leader would move", again };
 	case STOP_CRITICAL_PROBLEM:
 		return (struct doubt_text){ "The cluster has a critical problem",
