@@ -66,6 +66,8 @@ ok '... and runs the plan with them' script "$line --operate --expect-partitions
 offer "${verify[@]}"
 ok '... so that --verify succeeds' script "$line >/dev/null"
 
+is 'elect names a partition that the topic lacks' \
+    "$(answer_of '.warnings' elect --topic orders --partition 0,77)" '1 ["these topics have no partition 77"]'
 offer kafka-leader-election.sh --election-type preferred --topic orders --partition 0
 is 'an election gets its partition' "$(script "$line --json | jq -c '[.items[] | [.topic, .partition]]'")" '[["orders",0]]'
 offer kafka-leader-election.sh --election-type PREFERRED --all-topic-partitions

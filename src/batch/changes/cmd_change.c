@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The batch commands that only run a change: elect, throttles --clear-leftover, unregister. */
 #include "app/exit.h"
+#include "base/minmax.h"
 #include "batch/change.h"
 #include "core/throttles/throttle.h"
 
@@ -33,6 +34,21 @@ static bool check_election_usage(const struct batch_job *job, struct err *err)
 	return is_valid && batch_change_check_usage(job, err);
 }
 
+/* The first of these partitions that no topic of the command has, or PARTITION_NONE. */
+static int32_t find_missing(const struct command *cm, const struct ids *partitions)
+{
+	int32_t highest = PARTITION_NONE;
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		highest = MAX(highest, cm->items[i].partition);
+	for (size_t i = 0; i < cm->n_left_out; i++)
+		highest = MAX(highest, cm->left_out[i].partition);
+	for (size_t i = 0; i < partitions->n; i++)
+		if (partitions->v[i] > highest)
+			return partitions->v[i];
+	return PARTITION_NONE;
+}
+
 static void draft_election(struct batch_change *bc)
 {
 	struct ids partitions = { 0 };
@@ -41,10 +57,13 @@ static void draft_election(struct batch_change *bc)
 	if (!batch_read_partitions(bc->job->opt->partitions, &partitions, NULL) ||
 		partitions.n == 0)
 		return;
+	int32_t missing = find_missing(bc->cm, &partitions);
+
 	command_keep_partitions(bc->cm, &partitions);
 	ids_fini(&partitions);
-	if (bc->job->has_match && bc->cm->n_items + bc->cm->n_left_out == 0) {
-		batch_fail(bc->job, "these topics have no such partition");
+	if (bc->job->has_match && missing != PARTITION_NONE) {
+		batch_fail(bc->job,
+			arena_printf(bc->job->ar, "these topics have no partition %d", missing));
 		command_free(&bc->cm);
 	}
 }

@@ -32,7 +32,7 @@ static const char *readable_value(const struct reported_config *config, struct a
 		return "(not set)";
 	if (!config->value[0])
 		return "(empty)";
-	if (with_unit == config->value)
+	if (str_same(with_unit, config->value))
 		return config->value;
 	return arena_printf(ar, "%s (%s)", config->value, with_unit);
 }

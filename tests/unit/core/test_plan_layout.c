@@ -80,6 +80,18 @@ CLAIM(only_a_balance_that_ends_inside_its_limits_is_called_even)
 	assert_string_equal(result(), "");
 }
 
+CLAIM(a_balance_names_the_topic_that_keeps_the_leaders_uneven)
+{
+	add_topic("t", "1,2 2,3 3,4 4,1", 1, MB);
+	add_topic("lopsided", "1", 3, MB);
+	for (int i = 0; i < 6; i++)
+		add_topic(arena_printf(ar, "narrow-%d", i), "1", 2, MB);
+	for (int i = 0; i < 5; i++)
+		add_topic(arena_printf(ar, "wide-%d", i), "2,3,4 3,4,2 4,2,3", 1, MB);
+	aim_at("rebalance");
+	assert_contains(said(), "To even it out, plan --rebalance --topic lopsided afterwards.");
+}
+
 CLAIM(an_empty_balance_names_the_partition_that_is_larger_than_a_share)
 {
 	add_topic("t", "1 2 3 4", 5, MB);
@@ -306,6 +318,7 @@ UNIT_MAIN()
 		WORLD_TEST(an_even_cluster_gets_no_finding),
 		WORLD_TEST(only_a_balance_that_ends_inside_its_limits_is_called_even),
 		WORLD_TEST(a_new_layout_counts_once_its_last_slice_is_read),
+		WORLD_TEST(a_balance_names_the_topic_that_keeps_the_leaders_uneven),
 		WORLD_TEST(an_empty_balance_names_the_partition_that_is_larger_than_a_share),
 		WORLD_TEST(few_large_partitions_are_a_note),
 		WORLD_TEST(the_limit_of_the_goal_is_the_cause),
