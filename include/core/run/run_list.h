@@ -54,6 +54,8 @@ const struct driver_status *run_entry_status(const struct run_entry *entry);
 bool run_entry_has_blocker(const struct run_entry *entry);
 /* Why the process that drives the run can't do its work, or NULL. */
 const char *run_entry_failure(const struct run_entry *entry);
+/* What its driver says if no copy of the run grows, or NULL. */
+const char *run_entry_stall(const struct run_entry *entry);
 /* Another process may take over, because the holder is stalled or can't act. */
 bool run_entry_allows_takeover(const struct run_entry *entry);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */

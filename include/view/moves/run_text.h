@@ -12,6 +12,8 @@ const struct run_entry *run_entry_open_at(const struct run_list *list, size_t i)
 const struct run_entry *move_owner(const struct run_list *list, const struct move *mv);
 const struct run_entry *plan_owner(const struct run_list *list, const struct plan *plan);
 
+/* Its run is paused or stuck, so the move has no time left. `list` may be NULL. */
+bool move_is_on_hold(const struct run_list *list, const struct move *mv);
 /* `entry` may be NULL. */
 bool run_entry_is_open(const struct run_entry *entry);
 /* One word. kafops-output(5) has released "paused" and the states of runs that aren't open. */

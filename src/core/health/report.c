@@ -173,6 +173,10 @@ static void find_runs(struct survey *su)
 			add(su, HEALTH_RUN_ATTENTION, 1,
 				arena_printf(su->ar, "run %.*s %s", (int)run_name_length(entry->id),
 					entry->id, alarm.brief));
+		else if (run_entry_stall(entry))
+			add(su, HEALTH_RUN_UNFINISHED, 1,
+				arena_printf(su->ar, "run %.*s is stuck",
+					(int)run_name_length(entry->id), entry->id));
 		if (health_run_is_unfinished(entry))
 			add(su, HEALTH_RUN_UNFINISHED, 1,
 				arena_printf(su->ar, "run %.*s is %s%s",

@@ -86,12 +86,18 @@ static struct value get_rate(const struct item *it)
 	return value_printf(it, *rate, CELL_NORMAL, "%s/s", UNITS_BYTES(*rate));
 }
 
+/* In batch, it->extra is the struct run_list. */
+static const struct run_list *runs_of(const struct item *it)
+{
+	return it->view ? it->view->world->runs : it->extra;
+}
+
 static struct value get_left(const struct item *it)
 {
 	const char *range = move_eta_text(move(it)->progress.eta, it->now, it->ar);
 	const wall_ms *end = member(it);
 
-	if (!range)
+	if (!range || move_is_on_hold(runs_of(it), it->of))
 		return value_none(!move_is_active(it->of) || move(it)->phase == MOVE_FINISHING);
 	if (it->form == FORM_DATA)
 		return value_of(
@@ -153,11 +159,10 @@ static struct value get_why(const struct item *it)
 	return value_text(it->form == FORM_TABLE ? advice.brief : advice.why);
 }
 
-/* Kafka doesn't record who started a move. In batch, it->extra is the struct run_list. */
+/* Kafka doesn't record who started a move. */
 static struct value get_owner(const struct item *it)
 {
-	const struct run_entry *owner =
-		move_owner(it->view ? it->view->world->runs : it->extra, it->of);
+	const struct run_entry *owner = move_owner(runs_of(it), it->of);
 
 	if (!owner)
 		return value_unknown();

@@ -7,6 +7,7 @@
 #include "tests/sim/runs/world.h"
 
 /* How long a process that can see and act may take to repair a throttle. */
+enum { STALL_ENDS_WITHIN_MS = 20000 }; /* for the next report of sizes, and a review */
 enum { REACTION_MS = 15000 };
 /* A broker may be ahead of its throttle by the bytes of this time. Kafka averages over 11 s. */
 enum { BURST_SECONDS = 3 };
@@ -271,6 +272,30 @@ static void check_dir_queue(struct process *pr, int32_t id)
 		fail(pr->w, "retention: broker %d has %d large moves between log dirs", id, n);
 }
 
+/* Only these faults keep the copies of working brokers from growing for a minute. */
+static bool may_be_stuck(const struct process *pr)
+{
+	const struct world *w = pr->w;
+
+	if (w->defect == NEVER_COMPLETES)
+		return true;
+	return w->copies_from > 0 && w->now < w->copies_from + STALL_ENDS_WITHIN_MS;
+}
+
+static void check_stall(struct process *pr)
+{
+	const struct driver_status *status = pr->driver ? driver_status(pr->driver) : NULL;
+
+	if (!status || !status->stall)
+		return;
+	if (!may_be_stuck(pr))
+		fail(pr->w, "stall: run %d reports: %s", pr->number, status->stall);
+	if (!pr->stuck_at)
+		pr->stuck_at = pr->w->now;
+	if (!pr->alarm_at && status->is_long_stuck)
+		pr->alarm_at = pr->w->now;
+}
+
 void check_tick(struct world *w)
 {
 	pacing_tick(w);
@@ -280,6 +305,7 @@ void check_tick(struct world *w)
 		if (pr->impaired_at == w->now && w->now < pr->excused_until)
 			check_excuse(pr);
 		check_parallel(pr);
+		check_stall(pr);
 		for (int32_t id = 1; w->now % SECOND == 0 && id <= w->n_brokers; id++)
 			check_dir_queue(pr, id);
 		EACH_BROKER (w, id)

@@ -308,6 +308,35 @@ static void copies_stall(struct world *w, const struct action *ac)
 	w->copies_from = w->now + ac->duration;
 }
 
+static void copies_stall_for_long(struct world *w, const struct action *ac)
+{
+	w->copies_from = w->now + 400 * SECOND;
+}
+
+static void names_stall_in_time(struct world *w)
+{
+	const struct process *pr = w->processes;
+	int64_t named = (pr->stuck_at - w->reached_at[AT_COPYING]) / SECOND;
+	int64_t alarmed = (pr->alarm_at - w->reached_at[AT_COPYING]) / SECOND;
+
+	if (named < 60 || named > 90 || alarmed < 300 || alarmed > 330)
+		fail(w, "stall: it is named after %d s, and needs a person after %d s", (int)named,
+			(int)alarmed);
+	if (count_notes(pr, "No copy has grown") != 3)
+		fail(w, "stall: the transcript lacks its start, its alarm or its end");
+}
+
+static void names_no_stall(struct world *w)
+{
+	if (w->processes->stuck_at)
+		fail(w, "stall: the run has named one");
+}
+
+static void pauses_for_long(struct world *w, const struct action *ac)
+{
+	operator_pauses(w, &(struct action){ .duration = 400 * SECOND, .pt = ac->pt });
+}
+
 static void ignores_rates(struct world *w, const struct action *ac)
 {
 	w->ignores_rates = true;
@@ -710,5 +739,12 @@ const struct scenario scenarios[] = {
 		target_returns_to_hung_controller, .moments = BIT(AT_IN_SYNC), .more_rounds = 2 },
 	{ "a target that stays down fails its partition, with that cause", new_leader, loses_target,
 		.check = names_lost_target, .moments = BIT(AT_IN_SYNC) },
+
+	{ "a stall is named after a minute, and needs a person after five", large_copy,
+		copies_stall_for_long, .check = names_stall_in_time, .moments = BIT(AT_COPYING) },
+	{ "... but not a short one", large_copy, copies_stall, .check = names_no_stall,
+		.moments = BIT(AT_COPYING) },
+	{ "... nor one during a pause", large_copy, copies_stall_for_long, pauses_for_long,
+		names_no_stall, .moments = BIT(AT_COPYING) },
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -158,7 +158,8 @@ struct process {
 	int n_stops;           /* because the throttle didn't hold */
 	struct copied traffic[BROKERS + 1][DIRECTIONS];
 	int64_t last_copy_at;
-	int64_t due, due_at; /* the scheduled rate, and when no lower one was pending */
+	int64_t stuck_at, alarm_at; /* when it first named a stall, and first needed a person */
+	int64_t due, due_at;        /* the scheduled rate, and when no lower one was pending */
 };
 
 /* Moments of the first run. With a request, the moment is before the broker gets it. */

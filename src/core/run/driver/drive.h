@@ -242,6 +242,13 @@ struct pacing {
 	bool has_judged;
 };
 
+/* Whether the run's copies grow. */
+struct stall_watch {
+	uint64_t sum; /* of their sizes, at the last review */
+	mono_ms reviewed_at, idle_from;
+	struct strbuf text; /* empty: they aren't stuck */
+};
+
 struct driver {
 	struct run *run;
 	struct driver_status status;
@@ -292,6 +299,7 @@ struct driver {
 	struct broker_defaults *defaults; /* of this step; NULL: not needed so far */
 	struct lag_limit lag_limit;
 	struct pacing pacing;
+	struct stall_watch stall;
 	bool is_leaving;
 	struct measured_copy *copies;
 	size_t n_copies, cap_copies;
@@ -539,6 +547,9 @@ bool pace_is_ready(const struct driver *dr);
 const char *pace_gate(struct driver *dr);
 /* The operator has resumed the run despite that. */
 void pace_override(struct driver *dr);
+
+/* stall.c. Sets status.stall and status.is_long_stuck, at the end of a step. */
+void stall_step(struct driver *dr);
 
 /* watch.c. Call it at least once a second, also while the data is stale. */
 void watch_cluster(struct driver *dr);
