@@ -200,6 +200,7 @@ libview_a_SOURCES = \
 	src/view/polled/eligible_text.c \
 	src/view/polled/polled_text.c \
 	src/view/polled/quorum_text.c \
+	src/view/runs/broker_table.c \
 	src/view/runs/cancel_page.c \
 	src/view/runs/lane_table.c \
 	src/view/runs/move_table.c \

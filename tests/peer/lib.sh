@@ -61,14 +61,23 @@ tunnel_up()
 
 alone() { isolated "$KAFOPS" "$@" --bootstrap-server "$address" </dev/null; }
 
-# leaping_clocks: the clocks of all later commands leap over their waits; see scripted/clock.py.
-leaping_clocks()
+# manual_clocks: the clocks of all later commands follow leap_clocks.
+manual_clocks()
 {
     harness_env+=(JITTER_ONLY=none JITTER_STEP="$scratch/leap" JITTER_LEAP="$scratch/leap"
         LD_PRELOAD="$top_builddir/tests/tools/jitter.so"
         ASAN_OPTIONS="$ASAN_OPTIONS:log_path=$scratch/asan.san:verify_asan_link_order=0")
-    given '{leaps: true}'
 }
+
+# leap_clocks SECONDS: for a process that never waits idly, such as the driver of a run.
+leap_clocks()
+{
+    leaped_seconds=$((${leaped_seconds:-0} + $1))
+    ln -s "$leaped_seconds" "$scratch/leap.new" && mv -T "$scratch/leap.new" "$scratch/leap"
+}
+
+# leaping_clocks: the clocks of all later commands leap over their waits; see scripted/clock.py.
+leaping_clocks() { manual_clocks && given '{leaps: true}'; }
 
 # answer_of FILTER ARG...: prints the exit status, and jq's FILTER of the JSON answer.
 answer_of()

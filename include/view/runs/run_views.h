@@ -45,6 +45,8 @@ void run_put_ticket(const struct view *view, const char *key, struct strbuf *out
  */
 struct run_lanes run_put_lanes(
 	struct view *view, const struct run *run, struct run_lanes lanes, int room);
+/* Writes the health of the run's brokers into at most `room` rows, problems first. */
+void run_put_brokers(struct view *view, const struct run *run, int room);
 
 /* A run's moves in progress. */
 struct own_moves {

@@ -16,7 +16,7 @@
 #include "view/runs/run_views.h"
 
 enum { ERRORS_SHOWN = 3, LOG_ROWS_MIN = 3, BAR_MIN = 10, BAR_MAX = 100, END_COLUMNS = 24 };
-enum { MOVE_ROWS_MIN = 4 };
+enum { MOVE_ROWS_MIN = 4, BROKERS_FROM_ROWS = 30 };
 enum { BOTTLENECK_SECONDS = 11 }; /* a run that ends sooner has none worth naming */
 
 /* NULL while the run needs nothing. */
@@ -160,6 +160,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 		page_text(pg, "WHY", alarm.detail, CELL_DEGRADED);
 	else if (status && shows_blocker(run, status))
 		page_text(pg, "WHY", status->blocker, CELL_DEGRADED);
+	if (run_entry_stall(entry) && !str_same(status->stall, status->blocker))
+		page_text(pg, "WHY", status->stall, CELL_DEGRADED);
 	if (!status && entry->held == HELD_BY_OTHER && !is_paused)
 		page_text(pg, "WHY", run_noted_blocker(run), CELL_DEGRADED);
 	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)
@@ -264,6 +266,8 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
 	page_text(pg, "", wait_reason, CELL_DIM);
 	run_put_moves(view, own, room_of(view));
+	if (view->height >= BROKERS_FROM_ROWS)
+		run_put_brokers(view, entry->run, room_of(view));
 	return lanes;
 }
 
