@@ -566,7 +566,6 @@ static void add_table(struct writer *wr, const struct forecast *fc)
 	int id_columns = id_columns_of(fc);
 	bool has_heading = false;
 
-	add_loads(wr, fc);
 	for (size_t i = 0; i < fc->n_brokers; i++) {
 		if (!has_copies(&fc->brokers[i]))
 			continue;
@@ -658,6 +657,7 @@ struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 	add_totals(&wr, fc, true);
 	for (int block = 0; block < BARS_OF_SIZE; block++)
 		add_bars(&wr, fc, block);
+	add_loads(&wr, fc);
 	add_table(&wr, fc);
 	return take_lines(&wr);
 }
