@@ -15,6 +15,20 @@ LARGE = ("--broker-jvm", "-Xmx2g", "--zk-jvm", "-Xmx1g", "--set", "*:log.index.s
          "--set", "*:log.segment.delete.delay.ms=1")
 
 
+def resume(console):
+    """Release 1.3 first shows a menu, and then asks a question."""
+    console.press("7")
+    console.wait("Resume a run|No process drives")
+    if console.shows("Resume a run"):
+        console.press("\r")
+        console.wait("No process drives")
+    console.press("c")
+    console.wait(r"Resume it\?|(RUNNING|WAITING) .* done")
+    if console.shows(r"Resume it\?"):
+        console.press("yes\r")
+        console.wait(r"(RUNNING|WAITING) .* done")
+
+
 def is_settled(cluster):
     is_moving = any(len(replicas) > 1 for replicas in cluster.assignment().values())
     return not is_moving and len(disks()) == TOPICS * PARTITIONS
@@ -35,11 +49,7 @@ def key_in_run(program, cluster):
 
     with Console(program, *options, env=env) as console:
         console.wait(LOADED)
-        steps = {"7": r"> [ \[]*Resume a run", "\r": "No process drives", "c": r"Resume it\?",
-                 "yes\r": r"(RUNNING|WAITING) .* done"}
-        for keys, effect in steps.items():
-            console.press(keys)
-            console.wait(effect)
+        resume(console)
         done = console.shows(r"([\d,]+) of [\d,]+ done")[1]
         has_advanced = rf" (?!{done} )[\d,]+ of [\d,]+ done"
         slowest = console.slowest_key(until=has_advanced, then_ms=4000)

@@ -183,8 +183,6 @@ console_also "${console[@]}"
 wait_text 'Run grow is paused'
 console_select 0
 send :runs Enter Enter c
-wait_text 'Resume it?'
-send yes Enter
 poll saved_mode_is grow active
 poll is_order_in_force grow # until then, the console would replace a process that hangs
 console_select 1

@@ -58,8 +58,6 @@ is '--continue is refused if no process drives the run' "$(control --continue)" 
 console_start --zookeeper "$KAFOPS_ZK" --operate
 wait_text 'Run grow is'
 keys :runs Enter Enter c
-wait_text 'Resume it?'
-answer yes
 ok 'c continues a paused run that no process drives' poll saved_is 'active 5000000 7000000'
 
 is '--control without --execute changes nothing' \

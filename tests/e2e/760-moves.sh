@@ -119,9 +119,8 @@ ended_with 0
 console_start KAFOPS_VIEW= --operate --zookeeper "$KAFOPS_ZK"
 ok 'after an interrupt, the console offers the run' wait_text -E "Run drain-$target is unfinished"
 keys 7
-ok '... first in view 7' wait_text -E '> +\[ Resume a run'
-keys Enter c
-wait_text -E 'takes over' && enter yes
+ok '... and 7 opens it' wait_text 'No process drives this run'
+keys c
 ok 'the run is resumed' wait_text 'RUNNING '
 keys t && enter none
 ok '... and finishes' wait_text -E "DONE +drain-$target: 1 of 1 done"

@@ -37,13 +37,11 @@ terminals_stop
 interrupt_runs
 console_start "${alone[@]}"
 wait_text 'Run drain-1 is unfinished'
-keys 7 && wait_text 'Resume a run' && keys Enter c
+keys 7 && wait_text 'No process drives this run' && keys c
 if [ "$version" = 2.5.1 ]; then
     ok 'a resumed run asks whether its topics are the same' wait_text 'Are they the same topics?'
-else
-    wait_text 'takes over'
+    enter yes
 fi
-enter yes
 wait_text 'RUNNING '
 keys t && enter none
 ok 'the resumed run finishes' wait_text -E 'DONE +drain-1: 2 of 2 done'

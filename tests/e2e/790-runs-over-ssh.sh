@@ -62,7 +62,7 @@ run_survives()
     ok '... a new login shows the progress' wait_text -E "RUNNING +$1: 0 of 1 done, 1 moving"
     keys p
     ok '... and pauses the run' poll has_state "$1" paused
-    keys c && answer yes
+    keys c
     poll has_state "$1" running
     kill -KILL "$link"
     ok '... its console ends with its link' poll process_has_ended "$remote"

@@ -177,11 +177,9 @@ lose_terminal_and_resume()
 
     console_start KAFOPS_VIEW= --zookeeper "$KAFOPS_ZK" --operate
     ok 'the next console offers the run' wait_text "Run drain-$drained is unfinished"
-    keys 7 Enter
+    keys 7
     wait_text 'No process drives this run'
     keys c
-    wait_text 'Resume it?'
-    answer yes
     ok '... and resumes it' wait_text -E "RUNNING +drain-$drained: 2 of 3 done, 1 moving"
     keys t
     enter 1GB/s

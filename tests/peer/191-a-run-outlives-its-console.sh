@@ -19,7 +19,7 @@ prepare()
 }
 
 # The list is empty until the console has read the runs.
-resume() { keys :runs Enter "/$1" Enter && wait_text -E "^> .*$1" && keys Enter c && answer yes; }
+resume() { keys :runs Enter "/$1" Enter && wait_text -E "^> .*$1" && keys Enter c; }
 
 begin() { prepare "$1" && confirm_run && poll has_requests "change order $1=" 1; }
 
@@ -46,7 +46,7 @@ ok 'the next console opens on that run' wait_text -E 'RUNNING +first'
 keys p
 ok '... and pauses it without a question' poll has_state first paused
 ok 'status shows a run that waits for a person' grep -q 'first is paused' <(alone status)
-keys c && answer yes
+keys c
 poll has_state first running
 terminals_stop
 arrive first
@@ -66,7 +66,7 @@ kill -STOP "$(run_processes)"
 ok 'the console names a process that hangs' wait_text "process $(run_processes) on"
 kill -KILL "$(run_processes)"
 ok '... and one that was killed' wait_text 'process has ended'
-keys c && answer yes
+keys c
 ok '... and resumes its run' poll has_state second running
 kill -STOP "$(console_pid)"
 is 'a suspended console stalls no run' "$(answer_of .complete reassign --control second --pause --operate --execute)" '0 true'

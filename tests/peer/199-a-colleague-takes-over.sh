@@ -85,7 +85,6 @@ open_run
 wait_text STALLED
 ok "the page of a stalled run offers the key to take over" screen_has -E 'c resume'
 keys c
-answer yes
 ok 'c resumes a stalled run in a new process' wait_text RUNNING
 keys t 3MB Enter
 ok '... and the console says when a new throttle is in force' wait_text 'Your request is in force'

@@ -192,14 +192,14 @@ void planner_open_view(struct console *co, const char *path)
 		if (where == IN_GOALS)
 			break;
 		if (where == IN_PROGRESS && may_follow &&
-			runs_open_driven(co, co->st.v[i]->view->arg))
+			runs_open_unfinished(co, co->st.v[i]->view->arg))
 			return;
 		if ((where & IN_PLANNED) || (where == IN_PROGRESS && i + 1 < co->st.n)) {
 			console_show(co, co->st.v[i]->type);
 			return;
 		}
 	}
-	if (may_follow && runs_open_driven(co, NULL))
+	if (may_follow && runs_open_unfinished(co, NULL))
 		return;
 	planner_show_goal(co);
 	if (*path)

@@ -107,14 +107,26 @@ void runs_open(struct console *co, const char *id)
 	screens_push(&co->st, &progress_page, id, now);
 }
 
-bool runs_open_driven(struct console *co, const char *id)
+/* The highest rank is the run that the operator most likely means. */
+static int rank_of(const struct console *co, const struct run_entry *entry, const char *last_shown)
+{
+	const struct run_ui *ru = co->runs;
+
+	if (ru->said.is_offer && str_same(entry->id, ru->said.id))
+		return 4;
+	if (str_same(entry->id, last_shown))
+		return 3;
+	if (entry->held == HELD_BY_US)
+		return 2;
+	return entry->held == HELD_BY_OTHER || run_needs_person(entry);
+}
+
+bool runs_open_unfinished(struct console *co, const char *id)
 {
 	const struct run_entry *entry, *best = NULL;
 
 	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
-		if ((entry->held != HELD_BY_NONE || run_needs_person(entry)) &&
-			(!best || str_same(entry->id, id) ||
-				(entry->held == HELD_BY_US && !str_same(best->id, id))))
+		if (!best || rank_of(co, entry, id) > rank_of(co, best, id))
 			best = entry;
 	if (!best)
 		return false;

@@ -64,8 +64,8 @@ void runs_follow_cancel(struct console *co);
 void runs_toggle_command(struct console *co);
 /* Opens the page of a run. */
 void runs_open(struct console *co, const char *id);
-/* Opens a run that a process drives: `id` (may be NULL), else ours, else any. False: none. */
-bool runs_open_driven(struct console *co, const char *id);
+/* Opens the offered run, else `id` (may be NULL), else ours, else any open one. False: none. */
+bool runs_open_unfinished(struct console *co, const char *id);
 /* Why kafops can't run a plan itself, or NULL. */
 const char *runs_refusal(const struct console *co);
 /* Call it after each change of the runner. It starts the process that a run needs. */

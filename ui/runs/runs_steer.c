@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Throttle, pause, resume and stop. To resume or stop another console's run needs a "yes". */
+/* Throttle, pause, resume and stop. Only a request with a risk needs a "yes". */
 #include "base/oddchar.h"
 #include "core/change/move_commands.h"
 #include "core/change/unsent.h"
@@ -14,7 +14,7 @@ static const struct {
 	[ORDER_THROTTLE] = { NULL, "New throttle requested." },
 	[ORDER_DIR_THROTTLE] = { NULL, "New throttle requested." },
 	[ORDER_PAUSE] = { NULL, "Pause requested. The run doesn't finish until you resume it." },
-	[ORDER_CONTINUE] = { "Resume it? (yes or no) ", "Requested to resume the run." },
+	[ORDER_CONTINUE] = { "Resume it anyway? (yes or no) ", "Requested to resume the run." },
 	[ORDER_STOP] = { "Stop it? (yes or no) ",
 		"Stop requested. The partitions that are moving will finish." },
 	[ORDER_CANCEL_FULL] = { "Cancel these copies? (yes or no) ", "Cancel requested." },
@@ -121,7 +121,10 @@ void runs_steer(struct console *co, enum run_verb verb)
 				? ""
 				: "On Kafka 2.6.0 to 3.4.0 this frees no space. ",
 			help);
-	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE && !only_resumes(entry)) {
+	bool is_plain_resume =
+		verb == ORDER_CONTINUE && (entry->run->mode != RUN_ACTIVE || only_resumes(entry));
+
+	if (verb == ORDER_CONTINUE && !is_plain_resume) {
 		help = arena_printf(co->key_ar, "%s %s",
 			run_blocking_group(entry->run) &&
 					(!status || !status->has_closed_gate ||
@@ -132,7 +135,7 @@ void runs_steer(struct console *co, enum run_verb verb)
 				  "waiting for.",
 			help);
 	}
-	if (*help && verbs[verb].question)
+	if (*help && verbs[verb].question && !is_plain_resume)
 		console_ask(co,
 			(struct ui_question){ verbs[verb].question, help, .answer = confirm_order },
 			"");
