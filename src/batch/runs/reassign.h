@@ -15,6 +15,7 @@ struct reassign_row {
 	enum part_state state;
 	const char *error, *run;
 	const struct run_part *part; /* NULL: none */
+	const char **left_dirs; /* of a cancel: the log dir that each replica is leaving, or NULL */
 };
 
 struct reassign {

@@ -78,6 +78,18 @@ static bool plan_rest_of_run(struct reassign *re)
 	return entry != NULL;
 }
 
+static const char **find_left_dirs(struct reassign *re, const struct plan_entry *entry)
+{
+	const char **dirs = arena_alloc(re->ar, (entry->n_replicas + 1U) * sizeof(*dirs));
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		struct replica_logs logs = part_logs(re->job->cl, entry, entry->replicas[i]);
+
+		dirs[i] = logs.future && logs.dir ? arena_strdup(re->ar, logs.dir) : NULL;
+	}
+	return dirs;
+}
+
 /* Replaces the plan by the partitions to cancel, and adds a row for each. */
 static void list_cancels(struct reassign *re)
 {
@@ -87,7 +99,8 @@ static void list_cancels(struct reassign *re)
 	plan_free(&re->plan);
 	re->plan = re->job->plan->plan = plan;
 	for (size_t i = 0; i < plan->n; i++)
-		reassign_add(re, &plan->v[i], PART_COPYING);
+		reassign_add(re, &plan->v[i], PART_COPYING)->left_dirs =
+			find_left_dirs(re, &plan->v[i]);
 	find_owners(re);
 	for (size_t i = 0; i < re->n_rows; i++) {
 		const struct run_part *part = part_of(re, &re->rows[i]);
@@ -198,6 +211,26 @@ static void warn_of_unknown_run(struct reassign *re)
 	throttles_fini(&all);
 }
 
+/* For a partition that is on its original brokers. */
+static enum part_state state_by_dirs(const struct reassign_row *row, const struct cluster *cl)
+{
+	enum part_state state = PART_CANCELLED;
+
+	for (size_t i = 0; i < row->target.n_replicas; i++) {
+		struct replica_logs logs = part_logs(cl, &row->target, row->target.replicas[i]);
+
+		if (logs.future)
+			return row->state;
+		if (!row->left_dirs[i])
+			continue;
+		if (!logs.dir)
+			return row->state;
+		if (!str_same(logs.dir, row->left_dirs[i]))
+			state = PART_DONE;
+	}
+	return state;
+}
+
 /* For a move that has ended without our request, or that its own run has put back in order. */
 static enum part_state state_by_replicas(const struct reassign_row *row, const struct cluster *cl)
 {
@@ -208,7 +241,9 @@ static enum part_state state_by_replicas(const struct reassign_row *row, const s
 	for (size_t i = 0; i < pt->n_replicas; i++)
 		if (!plan_entry_has(&row->target, pt->ids[i]))
 			return PART_DONE;
-	return pt->n_replicas == row->target.n_replicas ? PART_CANCELLED : PART_DONE;
+	if (pt->n_replicas != row->target.n_replicas)
+		return PART_DONE;
+	return state_by_dirs(row, cl);
 }
 
 /* reassign_leave has reported the runs of this process. */
@@ -271,6 +306,11 @@ int reassign_cancel(struct reassign *re)
 	/* After a failure, the cancels of other runs may still be under way. */
 	if (!runner_cancel(re->runner, re->plan, &err))
 		batch_warn(re->job, "%s", err.text);
+	if (err.code == ERR_IO)
+		batch_warn(re->job,
+			"If you can't fix the runs folder now, repeat --cancel with another "
+			"--runs-dir, and without the name of a run. That cancels the moves in "
+			"progress, and leaves their throttles.");
 	find_owners(re);
 	status = reassign_end_orders(re, reassign_wait(re, is_cancelled));
 	warn_unmet_of_others(re);
