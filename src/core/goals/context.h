@@ -15,6 +15,7 @@ struct goal_context {
 	struct replica_name *replicas; /* goal->replicas, sorted */
 	bool is_by_topic;              /* the operator has selected what to move */
 	bool was_uneven;               /* of any placement so far */
+	size_t n_dir_steps;            /* of the searches on the log dirs of all brokers */
 	struct placement pm;
 	const struct topic *skipped; /* the last topic that goal_skips_deletion reported */
 

@@ -8,6 +8,9 @@
 #include "core/cluster/unlisted.h"
 #include "optimise.h"
 
+/* A balance of more brokers than this takes only the steps of so many, and divides them. */
+enum { FULL_SEARCHES = 3 };
+
 /* Moves are collected over all brokers, because a plan is only cheap to write in order. */
 struct dir_move {
 	const struct topic *tp;
@@ -197,6 +200,7 @@ static void balance(struct dir_context *dc)
 				"Log dir %s of broker %d is cordoned, so it gets no replicas. To "
 				"use it, change cordoned.log.dirs.",
 				dc->br->disks->dirs[i].path, dc->br->id);
+	dc->pm->n_sharing = (dc->gc->goal->brokers.n + FULL_SEARCHES - 1) / FULL_SEARCHES;
 	balance_replicas(dc->pm);
 }
 
@@ -305,6 +309,7 @@ void goal_move_dirs(struct goal_context *gc)
 			balance(&dc);
 		collect_moves(&dc);
 		gc->was_uneven |= dc.pm->was_uneven;
+		gc->n_dir_steps += dc.pm->n_steps;
 		placement_fini(dc.pm);
 	}
 	if (dc.n_moves > 0)

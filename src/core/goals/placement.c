@@ -11,6 +11,7 @@ void placement_init(struct placement *pm, size_t n_nodes, size_t most_parts)
 {
 	*pm = (struct placement){ .n_nodes = (int)n_nodes,
 		.budget = INT64_MAX,
+		.n_sharing = 1,
 		.tolerance = GOAL_TOLERANCE,
 		.ar = arena_new(0) };
 	pm->nodes = placement_array(pm, n_nodes, struct node);

@@ -33,27 +33,27 @@ struct node {
 	int64_t other_load; /* of a log dir: the part of `load` that is no partition's */
 	int64_t stored;     /* the bytes of its replicas before the plan */
 	struct share_disks volume;
-	int32_t id;     /* of a broker */
-	int rack;       /* the first node of its rack; a node without a rack is alone in one */
-	bool is_up;     /* counts for the mean */
-	bool is_open;   /* may receive replicas */
+	int32_t id;       /* of a broker */
+	int rack;         /* the first node of its rack; a node without a rack is alone in one */
+	bool is_up;       /* counts for the mean */
+	bool is_open;     /* may receive replicas */
 	bool is_excluded; /* by a limit or an earlier goal: receives neither replicas nor leaders */
 	bool is_cordoned; /* the controller refuses each new replica list with this broker */
-	bool is_silent; /* its disks are unknown, so it is the last choice */
-	int n_leaving;  /* replicas that moves in progress remove */
+	bool is_silent;   /* its disks are unknown, so it is the last choice */
+	int n_leaving;    /* replicas that moves in progress remove */
 	struct disk *disks;
 	int n_disks, default_disk; /* what Kafka takes for "any" */
 };
 
 struct replica {
 	struct part *part;
-	int home, node; /* before and after; NOWHERE: added by the goal, or not placed */
-	int disk;       /* of a copy; at home, `old_disk` */
-	int old_disk;   /* where it is today, if the goal has read that; else NOWHERE */
-	int home_disk;  /* where the goal has put it at home; else NOWHERE */
-	int only;       /* the only node that it may go to; NOWHERE: any */
-	uint8_t reason; /* of a copy: the enum measure that has chosen its node, or MEASURES */
-	bool is_unfit;  /* to lead: it is lost, or as a leader it could lose records */
+	int home, node;  /* before and after; NOWHERE: added by the goal, or not placed */
+	int disk;        /* of a copy; at home, `old_disk` */
+	int old_disk;    /* where it is today, if the goal has read that; else NOWHERE */
+	int home_disk;   /* where the goal has put it at home; else NOWHERE */
+	int only;        /* the only node that it may go to; NOWHERE: any */
+	uint8_t reason;  /* of a copy: the enum measure that has chosen its node, or MEASURES */
+	bool is_unfit;   /* to lead: it is lost, or as a leader it could lose records */
 	bool is_evicted; /* it moves only because its broker is cordoned */
 	bool can_lead;   /* placement_can_lead, while the order is chosen */
 };
@@ -77,7 +77,7 @@ struct part {
 	bool keeps_nodes;      /* a balance may only reorder it */
 	bool needs_leader;     /* the goal takes its preferred leader away */
 	bool is_of_large_topic;
-	bool needs_entry;      /* even if no replica is a copy */
+	bool needs_entry; /* even if no replica is a copy */
 	bool can_name_dir;
 };
 
@@ -89,6 +89,8 @@ struct placement {
 	int64_t mean_bytes;   /* of a partition */
 	int64_t budget;       /* the bytes that may still be copied */
 	int tolerance;        /* of the bands, in tenths of a percent */
+	size_t n_sharing;     /* so many placements share the steps of one search */
+	size_t n_steps;       /* that its searches have taken */
 	bool has_budget;      /* the operator has limited `budget` */
 	bool counts_replicas; /* each weight is 1 */
 	bool has_dirs_as_nodes;

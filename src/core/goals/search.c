@@ -357,15 +357,17 @@ static void run_cycles(struct search *se)
 	enum { RETRIES = 2, RETRY_STEPS = 400000, STEPS_MAX = 4000000, CYCLES_MAX = 100 };
 	const struct effort *effort = se->sc->is_balance ? &balancing : &placing;
 	size_t n = se->sc->n_pieces;
-	size_t n_steps = effort->per_piece * n + MIN(200 * n, effort->extra);
-	size_t n_wanted = MAX((1 + RETRIES) * n_steps, RETRY_STEPS);
+	size_t n_sharing = se->sc->pm->n_sharing;
+	size_t n_steps = effort->per_piece * n + MIN(200 * n, effort->extra / n_sharing);
+	size_t n_wanted = MAX((1 + RETRIES) * n_steps, RETRY_STEPS / n_sharing);
 
-	n_wanted = MIN(n_wanted, STEPS_MAX);
+	n_wanted = MIN(n_wanted, STEPS_MAX / n_sharing);
 	for (size_t cycle = 0; cycle < CYCLES_MAX && cycle * n_steps < n_wanted; cycle++) {
 		run_cycle(se, n_steps, HEAT * (1 << cycle % effort->n_heats));
+		se->sc->pm->n_steps += n_steps;
 		keep_if_best(se);
 		if (is_satisfied(se))
-			n_wanted = effort->least;
+			n_wanted = effort->least / n_sharing;
 	}
 }
 

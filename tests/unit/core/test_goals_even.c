@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* How evenly the goals spread replicas and leaders. tests/plans/even has large clusters. */
 #include "goal_world.h"
+#include "src/core/goals/context.h"
 #include "tests/lib/unit.h"
 
 static void empty_partitions_spread_by_count(void **state)
@@ -109,6 +110,24 @@ static void no_replicas_swap_for_a_negligible_gain(void **state)
 	given_in_two_dirs("1 1 1 1/d2 1/d2 1/d2 1/d2",
 		(int64_t[]){ 1002532, 1002288, 1161, 3006470, 1002470, 1002348, 1161, 0 });
 	expect(GOAL_BALANCE_DIRS, "1", "t4=1/d1");
+}
+
+/* Each broker has too few replicas to even out its log dirs, so no search ends early. */
+static void the_brokers_share_the_steps_of_a_balance_of_log_dirs(void **state)
+{
+	struct goal goal;
+
+	fp = fixture_plan_new(30);
+	fixture_plan_dirs(fp, 12, 0);
+	fixture_plan_fill(fp, 10, 30, 1, 1000000);
+	plan = plan_new();
+	assert_true(goal_parse(&goal, GOAL_BALANCE_DIRS, "1-30", plan->ar, NULL));
+	struct plan_facts facts = { .cl = fixture_plan_apply(fp) };
+	struct goal_context gc = { .plan = plan, .goal = &goal, .fa = &facts, .cl = facts.cl };
+
+	goal_move_dirs(&gc);
+	/* A balance has at most five searches, and each has the 400,000 steps of three brokers. */
+	assert_in_range(gc.n_dir_steps, 1, 6500000);
 }
 
 static void a_replica_changes_its_broker_only_for_a_real_gain(void **state)
@@ -470,6 +489,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions),
 	TEST(a_balance_comes_as_near_as_it_can),
 	TEST(no_replicas_swap_for_a_negligible_gain),
+	TEST(the_brokers_share_the_steps_of_a_balance_of_log_dirs),
 	TEST(a_replica_changes_its_broker_only_for_a_real_gain),
 	TEST(a_replica_that_is_moving_between_dirs_counts_at_its_target),
 	TEST(the_totals_of_the_leaders_come_second_to_a_selected_topic),
