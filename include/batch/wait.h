@@ -7,7 +7,7 @@
 
 #define BATCH_NO_DEADLINE ((mono_ms){ INT64_MAX })
 
-/* The time `limit` after the latest turn. */
+/* The time `limit` from now. */
 mono_ms batch_deadline(const struct batch_job *job, dur_ms limit);
 /* The end of --for, counted from `since`. Without that option there is no deadline. */
 mono_ms batch_deadline_of_for(const struct batch_job *job, mono_ms since);

@@ -2,9 +2,13 @@
 /* The only place where a batch command turns the loop. */
 #include "batch/wait.h"
 
+/* The session's clock stands between two turns, and a plan can take seconds there. */
 mono_ms batch_deadline(const struct batch_job *job, dur_ms limit)
 {
-	return (mono_ms){ session_mono(job->world.ss).ms + limit };
+	const struct session *ss = job->world.ss;
+	mono_ms now = session_replay(ss).is_replay ? session_mono(ss) : loop_real_mono();
+
+	return (mono_ms){ now.ms + limit };
 }
 
 mono_ms batch_deadline_of_for(const struct batch_job *job, mono_ms since)

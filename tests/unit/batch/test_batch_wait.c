@@ -63,6 +63,21 @@ static void the_option_for_sets_a_deadline(void **state)
 	assert_int_equal(batch_deadline_of_for(&job, (mono_ms){ 5 }).ms, 1005);
 }
 
+static void work_since_the_last_turn_does_not_count_against_a_limit(void **state)
+{
+	struct options no_cluster = { 0 };
+	struct session *live = session_new(&no_cluster, NULL, (struct session_ask){ 0 }, NULL);
+	struct batch_job worker = { .world.ss = live };
+	mono_ms after_work;
+
+	assert_non_null(live);
+	do
+		after_work = loop_real_mono();
+	while (after_work.ms == session_mono(live).ms);
+	assert_true(batch_deadline(&worker, 1000).ms >= after_work.ms + 1000);
+	session_free(&live);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -71,6 +86,7 @@ UNIT_MAIN()
 		TEST(a_wait_turns_the_loop_only_before_its_deadline),
 		TEST(after_a_signal_only_the_wait_for_a_last_answer_continues),
 		TEST(the_option_for_sets_a_deadline),
+		TEST(work_since_the_last_turn_does_not_count_against_a_limit),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
