@@ -42,7 +42,7 @@ struct batch_job {
 	struct group_rows { struct group_row { const struct consumer_group *gr; const struct group_partition *pa; } *v; size_t n, cap; } group_rows;
 	struct reset_request *reset;       /* of reset-offsets */
 	struct cut_request *cuts;          /* of delete-records */
-	json_t *items;                     /* array of objects */
+	json_t *items;                     /* an array for items_push and items_get */
 	json_t *controllers;               /* for the envelope; may be NULL */
 	struct item_stream stream;         /* replaces `items` if it is set */
 	struct { struct partition_item *v; size_t n, cap; } partitions; /* the stream of describe */

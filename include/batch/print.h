@@ -27,6 +27,11 @@ struct printer {
 /* Prints `before` and the value, and takes the value. */
 void print_json(struct printer *pr, const char *before, json_t *value);
 
+/* Takes the item. A long array stores its items as text, which needs a tenth of the memory. */
+void items_push(json_t *items, json_t *item);
+/* Returns a new reference to the item's object, or NULL after the last item. */
+json_t *items_get(const json_t *items, size_t at);
+
 /* Makes each item when it is printed, because a JSON tree of a large answer takes hundreds of MB. */
 struct item_stream {
 	json_t *(*item)(void *ctx, size_t at); /* a new object */
@@ -51,7 +56,7 @@ struct envelope {
 	bool complete;
 	json_t *warnings;            /* array of strings */
 	json_t *controllers;         /* NULL: the envelope has no such field */
-	json_t *items;               /* array of objects, all with the same fields */
+	json_t *items;               /* for items_get; all have the same fields */
 	const char *const *fields;   /* their names, NULL-terminated: the header of a tsv */
 	struct item_stream stream;   /* replaces `items` if it is set */
 };

@@ -565,7 +565,7 @@ json_t *batch_item(struct batch_job *job, struct item it)
 
 void batch_add(struct batch_job *job, struct item it)
 {
-	json_push(job->items, batch_item(job, it));
+	items_push(job->items, batch_item(job, it));
 }
 
 /* ---- values ---------------------------------------------------------------------- */

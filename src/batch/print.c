@@ -30,9 +30,38 @@ static void write_if_above(struct printer *pr, size_t bytes)
 	strbuf_clear(&pr->text);
 }
 
+void items_push(json_t *items, json_t *item)
+{
+	enum { OBJECTS_MAX = 2000 }; /* a short answer isn't worth parsing again */
+	SCOPED_STRBUF(text);
+
+	if (json_array_size(items) >= OBJECTS_MAX)
+		json_write(&text, item);
+	if (text.len == 0 || text.len > JSON_INPUT_MAX_BYTES) {
+		json_push(items, item);
+		return;
+	}
+	json_push(items, json_stringn_nocheck(text.s, text.len));
+	json_decref(item);
+}
+
+json_t *items_get(const json_t *items, size_t at)
+{
+	json_t *stored = json_array_get(items, at);
+
+	if (!json_is_string(stored))
+		return json_incref(stored);
+	return json_read(json_string_value(stored), json_string_length(stored), NULL);
+}
+
+static bool is_streamed(const struct envelope *env)
+{
+	return env->stream.item || env->stream.load;
+}
+
 static size_t count_items(const struct envelope *env)
 {
-	return env->stream.item || env->stream.load ? env->stream.n_items : json_array_size(env->items);
+	return is_streamed(env) ? env->stream.n_items : json_array_size(env->items);
 }
 
 /* One item: a JSON object, or values. A value is a number, ids, a text that no format escapes, or JSON. */
@@ -70,7 +99,7 @@ static void row_init(struct print_row *row, const struct envelope *env, size_t a
 	if (stream->load)
 		stream->load(stream->ctx, at, row->values);
 	else
-		row->object = stream->item ? stream->item(stream->ctx, at) : json_incref(json_array_get(env->items, at));
+		row->object = stream->item ? stream->item(stream->ctx, at) : items_get(env->items, at);
 	for (size_t i = 0; i < row->n; i++)
 		simplify(&row->values[i]);
 }
@@ -117,10 +146,11 @@ static json_t *head_json(const struct envelope *env)
 json_t *envelope_json(const struct envelope *env)
 {
 	json_t *top = head_json(env);
-	json_t *items = env->stream.item ? json_array() : json_incref(env->items);
+	json_t *items = json_array();
+	size_t n = env->stream.item ? env->stream.n_items : json_array_size(env->items);
 
-	for (size_t i = 0; env->stream.item && i < env->stream.n_items; i++)
-		json_push(items, env->stream.item(env->stream.ctx, i));
+	for (size_t i = 0; i < n; i++)
+		json_push(items, env->stream.item ? env->stream.item(env->stream.ctx, i) : items_get(env->items, i));
 	json_put(top, "items", items);
 	return top;
 }
@@ -169,10 +199,15 @@ static void put_json(struct printer *pr, const struct envelope *env)
 	pr->text.len--; /* the closing brace */
 	strbuf_put(&pr->text, ",\"items\":[");
 	for (size_t i = 0; i < count_items(env) && pr->error == 0; i++) {
+		const char *as_text = is_streamed(env) ? NULL : json_string_value(json_array_get(env->items, i));
 		struct print_row row;
 
 		write_if_above(pr, PIECE_BYTES);
 		strbuf_put(&pr->text, i ? "," : "");
+		if (as_text) {
+			strbuf_put(&pr->text, as_text);
+			continue;
+		}
 		row_init(&row, env, i);
 		put_json_row(&pr->text, &row);
 		row_fini(&row);

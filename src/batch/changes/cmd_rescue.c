@@ -135,17 +135,17 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 
 static json_t *item_at(void *job, size_t at)
 {
-	return json_incref(json_array_get(((struct batch_job *)job)->items, at));
+	return items_get(((struct batch_job *)job)->items, at);
 }
 
 static json_t *topic_row(struct batch_job *job, size_t from, size_t *to)
 {
-	json_t *first = json_array_get(job->items, from), *row = json_object(), *item;
+	json_t *first = items_get(job->items, from), *row = json_object(), *item;
 	json_t *actions = json_object();
 	struct ids waiting = { 0 };
 	int64_t lost = 0;
 
-	for (*to = from; (item = json_array_get(job->items, *to)) &&
+	for (*to = from; (item = items_get(job->items, *to)) &&
 		json_equal(json_object_get(item, "topic"), json_object_get(first, "topic"));
 		++*to) {
 		const char *action = json_string_value(json_object_get(item, "action"));
@@ -156,7 +156,9 @@ static json_t *topic_row(struct batch_job *job, size_t from, size_t *to)
 		lost += json_integer_value(json_object_get(item, "records_lost_at_least"));
 		for (size_t i = 0; i < json_array_size(brokers); i++)
 			ids_add(&waiting, (int32_t)json_integer_value(json_array_get(brokers, i)));
+		json_decref(item);
 	}
+	json_decref(item); /* the first of the next topic */
 	ids_sort(&waiting);
 	json_put(row, "topic", json_incref(json_object_get(first, "topic")));
 	json_put(row, "partitions", json_integer((json_int_t)(*to - from)));
@@ -164,6 +166,7 @@ static json_t *topic_row(struct batch_job *job, size_t from, size_t *to)
 	json_put(row, "records_lost_at_least", batch_count(lost > 0, lost));
 	json_put(row, "action", actions);
 	ids_fini(&waiting);
+	json_decref(first);
 	return row;
 }
 

@@ -236,7 +236,7 @@ static void export(struct batch_job *job)
 	SCOPED_STRBUF(csv);
 
 	for (size_t i = 0; i < json_array_size(job->items); i++) {
-		const json_t *item = json_array_get(job->items, i);
+		json_t *item = items_get(job->items, i);
 		const json_t *target = json_object_get(item, "target");
 
 		if (json_is_integer(target) && json_is_null(json_object_get(item, "error")))
@@ -244,6 +244,7 @@ static void export(struct batch_job *job)
 				json_string_value(json_object_get(item, "topic")),
 				json_integer_value(json_object_get(item, "partition")),
 				json_integer_value(target));
+		json_decref(item);
 	}
 	json_array_clear(job->items);
 	if (csv.len > 0 && !job->is_refused)

@@ -48,15 +48,13 @@ static bool *owners_known(const struct cluster *cl, const struct disks *ds)
 	return known;
 }
 
-/* An item for what a broker didn't report, so that it isn't left out silently. */
-static void add_unknown(
-	struct batch_job *job, const struct broker *br, const char *path, const char *why)
+/* An item for a broker that didn't report its log dirs, so that it isn't left out silently. */
+static void add_unknown(struct batch_job *job, const struct broker *br, const char *why)
 {
-	json_t *item = batch_nulls(job->opt->with_replicas ? detail_fields : fields);
+	json_t *item = batch_nulls(fields);
 
 	json_push(job->items, item);
 	json_put(item, "broker", json_integer(br->id));
-	json_put(item, "log_dir", json_text(path));
 	if (why) {
 		json_put(item, "state", json_text("unknown"));
 		json_put(item, "error", json_text(why));
@@ -82,7 +80,9 @@ struct found_replica {
 	bool has_owner;
 };
 
+/* The context of the command's stream. */
 struct founds {
+	struct batch_job *job;
 	struct found_replica *v;
 	size_t n, cap;
 };
@@ -136,21 +136,46 @@ static void find_replicas(
 			found_add(fs, (struct found_replica){ br, NULL, ds->dirs[i].path, false });
 }
 
-static void put_replicas(struct batch_job *job, struct founds *fs)
+static void load_replica(void *ctx, size_t at, struct value *values)
+{
+	const struct founds *fs = ctx;
+	const struct found_replica *fo = &fs->v[at];
+	struct batch_job *job = fs->job;
+
+	arena_clear(job->ar);
+	if (fo->dr) {
+		batch_load(job,
+			(struct item){ .br = fo->br, .of = fo->dr, .extra = &fo->has_owner },
+			values);
+		return;
+	}
+	for (size_t i = 0; i < job->fields.n; i++) {
+		values[i] = value_unknown();
+		if (str_same(job->fields.v[i]->json, "broker"))
+			values[i] = value_of(VALUE_NUMBER, fo->br->id);
+		if (fo->path && str_same(job->fields.v[i]->json, "log_dir"))
+			values[i] = value_text(fo->path);
+	}
+}
+
+/* Takes the replicas. */
+static void stream_replicas(struct batch_job *job, const struct founds *fs)
 {
 	if (fs->n > 1)
 		qsort(fs->v, fs->n, sizeof(*fs->v), found_cmp);
-	for (size_t i = 0; i < fs->n; i++) {
-		const struct found_replica *fo = &fs->v[i];
+	job->stream = (struct item_stream){ .load = load_replica,
+		.fields = batch_fields(job),
+		.n_items = fs->n,
+		.ctx = mem_dup(fs, sizeof(*fs)) };
+}
 
-		if (fo->dr)
-			batch_add(job,
-				(struct item){
-					.br = fo->br, .of = fo->dr, .extra = &fo->has_owner });
-		else
-			add_unknown(job, fo->br, fo->path, NULL);
-	}
-	mem_free(&fs->v);
+static void release(struct batch_job *job)
+{
+	struct founds *fs = job->stream.ctx;
+
+	if (fs)
+		mem_free(&fs->v);
+	mem_free(&fs);
 }
 
 /* ---- all -------------------------------------------------------------------------------- */
@@ -192,7 +217,7 @@ static void run(struct batch_job *job)
 	batch_measure(job, job->opt->with_replicas ? replica_rate_columns : rate_columns);
 	bool was_asked = batch_brokers_were_asked(job);
 	size_t n_unlisted = unlisted_total(job->cl);
-	struct founds fs = { NULL, 0, 0 };
+	struct founds fs = { .job = job };
 	struct ids named = named_brokers(job);
 
 	batch_warn_data_loss(job);
@@ -208,7 +233,7 @@ static void run(struct batch_job *job)
 		if (ds == NULL && job->opt->with_replicas)
 			found_add(&fs, (struct found_replica){ .br = br });
 		else if (ds == NULL)
-			add_unknown(job, br, NULL, why);
+			add_unknown(job, br, why);
 		else if (job->opt->with_replicas)
 			find_replicas(job, &fs, br, ds);
 		else
@@ -220,7 +245,8 @@ static void run(struct batch_job *job)
 			warn_offline(job, br, ds);
 	}
 	ids_fini(&named);
-	put_replicas(job, &fs);
+	if (job->opt->with_replicas)
+		stream_replicas(job, &fs);
 	batch_match_topics(job); /* a topic without a replica anywhere is no error */
 	if (n_unlisted > 0)
 		batch_warn(job, "%zu replica%s on disk %s %s", n_unlisted,
@@ -245,5 +271,6 @@ const struct batch_command cmd_dirs = {
 	.needs_brokers = true,
 	.no_states = true,
 	.check_usage = check_usage,
+	.release = release,
 	.run = run,
 };

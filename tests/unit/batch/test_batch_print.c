@@ -247,6 +247,26 @@ static void released_fields_keep_their_places(void **state)
 	strbuf_fini(&now);
 }
 
+static void the_items_of_a_long_answer_are_text_and_read_back(void **state)
+{
+	struct envelope env = envelope_of(items);
+	json_t *many = json_array();
+	size_t n = 5000;
+
+	for (size_t i = 0; i < n; i++)
+		items_push(many, items_get(env.items, i % 4));
+	assert_true(json_is_string(json_array_get(many, n - 1)));
+	for (size_t i = 0; i < n; i++) {
+		json_t *item = items_get(many, i);
+
+		assert_true(json_equal(item, json_array_get(env.items, i % 4)));
+		json_decref(item);
+	}
+	assert_null(items_get(many, n));
+	json_decref(many);
+	envelope_drop(&env);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -259,6 +279,7 @@ UNIT_MAIN()
 		cmocka_unit_test(settings_are_pairs_whose_values_keep_their_commas),
 		cmocka_unit_test(what_is_left_of_a_deletion_is_a_size_too),
 		cmocka_unit_test(an_empty_answer_is_a_header_in_tsv_alone),
+		cmocka_unit_test(the_items_of_a_long_answer_are_text_and_read_back),
 		cmocka_unit_test(a_full_device_is_an_error),
 		cmocka_unit_test(a_closed_descriptor_is_an_error),
 		cmocka_unit_test(released_fields_keep_their_places),
