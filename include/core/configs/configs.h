@@ -14,8 +14,8 @@
 /* ---- configs.c ---- */
 
 struct described_topic {
-	struct arena *ar;
-	struct reported_config *v; /* sorted by key */
+	struct described_texts *texts;   /* shared by the topics of one answer */
+	const struct reported_config *v; /* sorted by key */
 	size_t n;
 	const char *failure; /* NULL: the broker has described the topic */
 	const char *refusal; /* of the edits, if they were validated in the same round; else NULL */

@@ -13,7 +13,7 @@
 #include "core/traffic/answers.h"
 #include "core/traffic/step.h"
 
-enum { TOPIC_TEXT_BYTES = 4096, MESSAGE_MAX = 200 };
+enum { TEXT_BLOCK_BYTES = 4096, MESSAGE_MAX = 200 };
 
 /* ---- steps ---- */
 
@@ -90,18 +90,21 @@ void query_validation(struct next_step *ns, const struct need *need)
 
 /* ---- answers ---- */
 
+/* Most topics have the same configs, so each topic stores only what differs from the one before. */
+struct described_texts {
+	struct arena *ar;
+	size_t n_topics;
+};
+
 void described_free(void *p)
 {
 	struct described_topic *dt = p;
 
-	if (dt)
-		arena_free(&dt->ar);
+	if (dt && --dt->texts->n_topics == 0) {
+		arena_free(&dt->texts->ar);
+		mem_free(&dt->texts);
+	}
 	mem_free(&dt);
-}
-
-static const char *copy(struct arena *ar, const char *text)
-{
-	return text ? arena_strdup(ar, text) : NULL;
 }
 
 static int config_cmp(const void *a, const void *b)
@@ -134,26 +137,77 @@ static const char *unlisted_default(const struct broker *br, const char *key, st
 				    : arena_printf(ar, "%lld", (long long)limit);
 }
 
-static void take_description(struct traffic *tr, const struct broker *br,
-	const struct reported_topic *from, mono_ms seen)
+/* Returns the topic's configs by key, with the defaults that the broker doesn't list. */
+static struct reported_config *sorted_configs(
+	const struct reported_topic *from, const struct broker *br, struct arena *scratch)
 {
-	struct described_topic dt = { arena_new(TOPIC_TEXT_BYTES), .seen = seen,
-		.round = tr->round };
+	struct reported_config *v = arena_alloc(scratch, (from->n_configs + 1) * sizeof(*v));
 
-	dt.failure = from->error ? error_text(from, "DESCRIBE_CONFIGS", dt.ar) : NULL;
-	dt.v = arena_alloc(dt.ar, (from->n_configs + 1) * sizeof(*dt.v));
-	for (; dt.n < from->n_configs; dt.n++) {
-		struct reported_config config = from->configs[dt.n];
-
-		config.key = copy(dt.ar, config.key);
-		config.value = copy(dt.ar, config.value);
-		config.without_override = config.without_override
-			? copy(dt.ar, config.without_override)
-			: unlisted_default(br, config.key, dt.ar);
-		dt.v[dt.n] = config;
+	for (size_t i = 0; i < from->n_configs; i++) {
+		v[i] = from->configs[i];
+		if (!v[i].without_override)
+			v[i].without_override = unlisted_default(br, v[i].key, scratch);
 	}
-	qsort(dt.v, dt.n, sizeof(*dt.v), config_cmp);
-	described_free(map_set(tr->described, from->name, mem_dup(&dt, sizeof(dt))));
+	qsort(v, from->n_configs, sizeof(*v), config_cmp);
+	return v;
+}
+
+static const char *store_text(struct arena *ar, const char *text, const char *stored)
+{
+	if (!text)
+		return NULL;
+	return str_same(text, stored) ? stored : arena_strdup(ar, text);
+}
+
+/* Stores the `n` configs of `v` in the arena of `before`, and changes `v`. */
+static const struct reported_config *store_configs(
+	struct reported_config *v, size_t n, const struct described_topic *before)
+{
+	struct arena *ar = before->texts->ar;
+	bool is_same = n == before->n;
+
+	for (size_t i = 0; i < n; i++) {
+		struct reported_config old = { 0 };
+
+		if (i < before->n)
+			old = before->v[i];
+		v[i].key = store_text(ar, v[i].key, old.key);
+		v[i].value = store_text(ar, v[i].value, old.value);
+		v[i].without_override = store_text(ar, v[i].without_override, old.without_override);
+		is_same &= v[i].key == old.key && v[i].value == old.value &&
+			v[i].without_override == old.without_override &&
+			v[i].source == old.source && v[i].is_sensitive == old.is_sensitive;
+	}
+	if (is_same)
+		return before->v;
+	return memcpy(arena_alloc(ar, (n + 1) * sizeof(*v)), v, n * sizeof(*v));
+}
+
+static void take_descriptions(const struct cluster *cl, const struct event *ev)
+{
+	const struct traffic_answer *an = ev->u.traffic;
+	const struct broker *br = cluster_broker_find(cl, ev->id);
+	struct traffic *tr = cl->traffic;
+
+	if (an->n_topics == 0)
+		return;
+	struct described_texts texts = { .ar = arena_new(TEXT_BLOCK_BYTES),
+		.n_topics = an->n_topics };
+	struct described_topic dt = {
+		.texts = mem_dup(&texts, sizeof(texts)), .seen = ev->seen, .round = tr->round
+	};
+	struct arena *scratch = arena_new(0);
+
+	for (uint32_t i = 0; i < an->n_topics; i++) {
+		const struct reported_topic *from = &an->topics[i];
+
+		arena_clear(scratch);
+		dt.v = store_configs(sorted_configs(from, br, scratch), from->n_configs, &dt);
+		dt.n = from->n_configs;
+		dt.failure = from->error ? error_text(from, "DESCRIBE_CONFIGS", texts.ar) : NULL;
+		described_free(map_set(tr->described, from->name, mem_dup(&dt, sizeof(dt))));
+	}
+	arena_free(&scratch);
 }
 
 /* Other errors say nothing about the edits. */
@@ -166,19 +220,19 @@ static void take_verdict(struct traffic *tr, const struct reported_topic *from)
 
 	if (!dt)
 		return;
-	dt->refusal = is_refused ? error_text(from, "ALTER_CONFIGS", dt->ar) : NULL;
+	dt->refusal = is_refused ? error_text(from, "ALTER_CONFIGS", dt->texts->ar) : NULL;
 }
 
 void configs_take(const struct cluster *cl, const struct event *ev)
 {
 	const struct traffic_answer *an = ev->u.traffic;
 
+	if (an->kind == TRAFFIC_CONFIGS) {
+		take_descriptions(cl, ev);
+		return;
+	}
 	for (uint32_t i = 0; i < an->n_topics; i++)
-		if (an->kind == TRAFFIC_CONFIGS)
-			take_description(cl->traffic, cluster_broker_find(cl, ev->id),
-				&an->topics[i], ev->seen);
-		else
-			take_verdict(cl->traffic, &an->topics[i]);
+		take_verdict(cl->traffic, &an->topics[i]);
 }
 
 void configs_publish(struct traffic *tr)
