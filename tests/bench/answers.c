@@ -148,12 +148,12 @@ void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t b
 
 	answers_begin(wr, WIRE_DESCRIBE_LOG_DIRS, ANSWERS_VERSION_LOGDIRS);
 	wire_put_i32(wr, 0);
-	wire_put_count(wr, ANSWERS_DIRS, "results");
-	for (int64_t d = 0; d < ANSWERS_DIRS; d++) {
+	wire_put_count(wr, (size_t)an->dirs, "results");
+	for (int64_t d = 0; d < an->dirs; d++) {
 		size_t n_in_dir = 0;
 
 		for (size_t i = 0; i < n_topics; i++)
-			n_in_dir += (v != NULL ? v[i] : (int64_t)i) % ANSWERS_DIRS == d;
+			n_in_dir += (v != NULL ? v[i] : (int64_t)i) % an->dirs == d;
 		str_printf(path, sizeof(path), "/data/d%lld/kafka", (long long)d + 1);
 		wire_put_i16(wr, 0);
 		wire_put_string(wr, path, "log directory");
@@ -161,7 +161,7 @@ void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t b
 		for (size_t i = 0; i < n_topics; i++) {
 			int64_t t = v != NULL ? v[i] : (int64_t)i;
 
-			if (t % ANSWERS_DIRS == d)
+			if (t % an->dirs == d)
 				put_topic_in_dir(an, wr, broker, t);
 		}
 		wire_put_tags(wr);

@@ -15,7 +15,7 @@
 #include "wire/api.h"
 #include "wire/buf.h"
 
-enum { ANSWERS_DIRS = 2, ANSWERS_VERSION_METADATA = 9, ANSWERS_VERSION_LOGDIRS = 2, ANSWERS_VERSION_CONFIGS = 4 };
+enum { ANSWERS_VERSION_METADATA = 9, ANSWERS_VERSION_LOGDIRS = 2, ANSWERS_VERSION_CONFIGS = 4 };
 enum { ANSWERS_RECORD_BYTES = 500 };
 enum { ANSWERS_VERSION_GROUPS = 2, ANSWERS_VERSION_COMMITS = 8, ANSWERS_VERSION_OFFSETS = 2 };
 
@@ -25,7 +25,8 @@ struct answers {
 	int port;                /* of broker 1; the next one has the next */
 	int64_t new_brokers;     /* the last ones, without replicas. If set, the others are uneven, in `rf` racks */
 	int64_t old_topics;      /* the first ones, which use two thirds of each rack. Needs new_brokers */
-	int64_t groups;          /* each has read 20 partitions of a topic to their end */
+	int64_t dirs;            /* of each broker */
+	int64_t groups, share;   /* each group has read `share` partitions of a topic to their end */
 	int64_t writes;          /* records a second, to each partition */
 	int64_t newest_ms;       /* the date of each last record; 0: records have no dates */
 	int64_t written;         /* to each partition so far */

@@ -5,15 +5,15 @@
 #include "base/str.h"
 #include "tests/bench/answers.h"
 
-enum { FIRST_END = 1000, EARLIEST = -2, SHARE = 20 /* the partitions of a group */ };
+enum { FIRST_END = 1000, EARLIEST = -2 };
 
 /* Writes the group's only topic, and the length of its list. Returns the first partition. */
 static int32_t begin_partitions(const struct answers *an, struct wire_writer *wr, int64_t group)
 {
 	wire_put_count(wr, 1, "topics");
-	answers_put_topic_name(an, wr, group * SHARE / an->partitions);
-	wire_put_count(wr, SHARE, "partitions");
-	return (int32_t)(group * SHARE % an->partitions);
+	answers_put_topic_name(an, wr, group * an->share / an->partitions % an->topics);
+	wire_put_count(wr, (size_t)an->share, "partitions");
+	return (int32_t)(group * an->share % an->partitions);
 }
 
 /* Copies a name from the request to the answer, and returns the number at its start. */
@@ -60,7 +60,7 @@ static void put_member(const struct answers *an, struct wire_writer *wr, int64_t
 	wire_put_i16(&assignment, 0); /* version */
 	int32_t first = begin_partitions(an, &assignment, group);
 
-	for (int32_t p = first; p < first + SHARE; p++)
+	for (int32_t p = first; p < first + an->share; p++)
 		wire_put_i32(&assignment, p);
 	wire_put_bytes(&assignment, "", 0, "user data");
 
@@ -94,7 +94,7 @@ static void put_commits(const struct answers *an, struct wire_writer *wr, int64_
 {
 	int32_t first = begin_partitions(an, wr, group);
 
-	for (int32_t p = first; p < first + SHARE; p++) {
+	for (int32_t p = first; p < first + an->share; p++) {
 		wire_put_i32(wr, p);
 		wire_put_i64(wr, FIRST_END + an->written);
 		wire_put_i32(wr, 0); /* leader epoch */

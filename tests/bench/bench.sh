@@ -12,7 +12,7 @@
 . "$(dirname "$0")/../lib/commit.sh"
 
 here=$top_srcdir/tests/bench
-default_parts='console commands planner plans names ssh trips caches clusters zookeeper kraft records run saves drain'
+default_parts='console commands shapes planner plans names ssh trips caches clusters zookeeper kraft records run saves drain'
 read -ra parts <<<"${BENCH:-$default_parts}"
 for part in "${parts[@]}"; do
     [[ " $default_parts drains " == *" $part "* ]] ||

@@ -5,6 +5,7 @@
  *
  *   mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N]
  *           [--writes RECORDS-A-SECOND] [--old-topics N] [--prefix TEXT] [--newest-ms TIME]
+ *           [--dirs N] [--share PARTITIONS-OF-A-GROUP]
  *
  * MODE is `answering`, or `refusing`: the ports are reserved, and connections are refused.
  * After SIGUSR1, the answers to DescribeLogDirs wait for SIGUSR2.
@@ -32,7 +33,7 @@
 #include "wire/api.h"
 #include "tests/lib/api_find.h"
 
-enum { BROKERS_MAX = 64, CLIENTS_MAX = 512, FRAME_MAX = 1 << 20, FIRST_PORT = 20000, LAST_PORT = 32000, TOPICS_MAX = 10000 };
+enum { BROKERS_MAX = 128, CLIENTS_MAX = 512, FRAME_MAX = 1 << 20, FIRST_PORT = 20000, LAST_PORT = 32000, TOPICS_MAX = 10000 };
 
 struct client {
 	int fd, broker;          /* index */
@@ -52,7 +53,7 @@ static struct {
 	struct api_count {
 		size_t requests, bytes;
 	} counts[WIRE_APIS], *count;
-} sv = { .an = { .prefix = "bench-", .topics = 2000, .partitions = 25, .rf = 3, .brokers = 3 } };
+} sv = { .an = { .prefix = "bench-", .topics = 2000, .partitions = 25, .rf = 3, .brokers = 3, .dirs = 2, .share = 20 } };
 
 [[noreturn]] static void die(const char *what)
 {
@@ -379,10 +380,10 @@ static void take_signals(void)
 static void options(int argc, char **argv)
 {
 	const struct { const char *name; int64_t *v, most; } numbers[] = {
-		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 100000 }, { "--groups", &sv.an.groups, 100000 },
+		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 200000 }, { "--groups", &sv.an.groups, 100000 },
 		{ "--brokers", &sv.an.brokers, BROKERS_MAX }, { "--new-brokers", &sv.an.new_brokers, BROKERS_MAX },
 		{ "--writes", &sv.an.writes, 100000 }, { "--old-topics", &sv.an.old_topics, 100000 },
-		{ "--newest-ms", &sv.an.newest_ms, INT64_MAX },
+		{ "--newest-ms", &sv.an.newest_ms, INT64_MAX }, { "--dirs", &sv.an.dirs, 100 }, { "--share", &sv.an.share, 200000 },
 	};
 	const char *mode = argc > 1 ? argv[1] : "";
 
@@ -399,7 +400,7 @@ static void options(int argc, char **argv)
 				ok = str_to_i64(argv[i + 1], 1, numbers[k].most, numbers[k].v);
 		if (!ok)
 			die("usage: mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N] "
-			"[--writes N] [--old-topics N] [--prefix TEXT] [--newest-ms TIME]");
+			"[--writes N] [--old-topics N] [--prefix TEXT] [--newest-ms TIME] [--dirs N] [--share N]");
 	}
 }
 

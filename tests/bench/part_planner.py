@@ -2,14 +2,11 @@
 """The time and the memory of `kafops plan`, against release 1.2 and against Kafka's tool."""
 
 import json
-import os
 import re
-import resource
 import subprocess
-import tempfile
 
 from cluster import PLAN, SANDBOX, sandbox
-from turns import command_ms, figure, fresh_state, pick, scripted_brokers, take_turns, words
+from turns import command_ms, command_usage, figure, peak_mb, pick, processor_ms, scripted_brokers, take_turns
 from verdict import OURS, Kind, Peer
 
 # That release evens out only bytes and the numbers of leaders.
@@ -59,17 +56,8 @@ def large_goals():
 
 
 def balance_usage(program, source):
-    with tempfile.TemporaryFile("w+") as output:
-        args = words(plan_args(program, source, "--rebalance"))
-        process = subprocess.Popen(args, env=fresh_state(), stdout=output, stderr=subprocess.DEVNULL)
-        _, status, usage = os.wait4(process.pid, 0)
-        process.returncode = os.waitstatus_to_exitcode(status)
-        output.seek(0)
-        n_changes = sum("bench-" in line for line in output)
-    assert process.returncode == 0 and n_changes >= 100, f"{args}: exit status {process.returncode}"
-    # A child's peak begins at that of its parent.
-    assert usage.ru_maxrss > resource.getrusage(resource.RUSAGE_SELF).ru_maxrss, "this script is too large"
-    return {"time": 1000 * (usage.ru_utime + usage.ru_stime), "memory": usage.ru_maxrss * 1024 / 1e6}
+    usage = command_usage(plan_args(program, source, "--rebalance"), "bench-", 100)
+    return {"time": processor_ms(usage), "memory": peak_mb(usage)}
 
 
 def skewed_balance(n_partitions, n_brokers):

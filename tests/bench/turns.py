@@ -4,6 +4,7 @@
 import contextlib
 import functools
 import os
+import resource
 import subprocess
 import sys
 import tempfile
@@ -67,6 +68,28 @@ def command_ms(args, text, count):
     is_complete = done.returncode == 0 and printed.count(text) >= count
     assert is_complete, f"{done.args}: exit status {done.returncode}\n{printed[:2000]}{done.stderr[:2000]}"
     return took
+
+
+def command_usage(args, text, count):
+    """Returns the resources that it has used. The command must print `count` lines with `text`."""
+    with tempfile.TemporaryFile("w+") as output:
+        process = subprocess.Popen(words(args), env=fresh_state(), stdout=output, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        output.seek(0)
+        n_lines = sum(text in line for line in output)
+    assert process.returncode == 0 and n_lines >= count, f"{args}: exit status {process.returncode}"
+    return usage
+
+
+def processor_ms(usage):
+    return 1000 * (usage.ru_utime + usage.ru_stime)
+
+
+def peak_mb(usage):
+    # A child's peak begins at that of its parent.
+    assert usage.ru_maxrss > resource.getrusage(resource.RUSAGE_SELF).ru_maxrss, "this script is too large"
+    return usage.ru_maxrss * 1024 / 1e6
 
 
 def command_figure(name, args, text, count, turns=7, peer=None, peer_args=None):

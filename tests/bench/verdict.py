@@ -32,6 +32,7 @@ class Peer:
     name: str
     limit: float
     is_goal: bool = False  # a miss is a known limit, and no failure
+    compared: str = "as long"  # in the row's note
 
 
 @dataclass
@@ -71,7 +72,7 @@ def check(row, miss, ours, allowed):
 
 def compare_with_peer(row, peer, ours, theirs):
     times = ratio(ours, theirs)
-    row.notes.append(f"{peer.name} takes {number(1 / times)} times as long")
+    row.notes.append(f"{peer.name} takes {number(1 / times)} times {peer.compared}")
     if not peer.is_goal:
         check(row, f"below {number(1 / peer.limit)}", ours, [their * peer.limit for their in theirs])
     elif times > peer.limit:
