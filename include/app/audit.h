@@ -59,6 +59,8 @@ struct audit *audit_new(void);  /* of the default place (io/files/journal); read
 struct audit *audit_new_changes(wall_ms since, wall_ms until);
 struct audit *audit_new_index(void); /* the same, but keeps only the index and no records */
 struct audit *audit_new_ledger(void); /* the same, but keeps only the debts (core/duties/ledger.h) */
+/* From now on, the index serves only intents_recall for this deletion. It then parses few lines of a long journal. */
+void audit_limit_to_deletion(struct audit *au, const struct command *cm);
 /* If much of the journal is unread, reads it in a thread. audit_refresh waits for that thread, and audit_state must not be called meanwhile. */
 void audit_load(struct audit *au);
 bool audit_is_loading(const struct audit *au);

@@ -6,7 +6,9 @@
 
 #include "base/err.h"
 #include "base/array.h"
+#include "base/map.h"
 #include "base/str.h"
+#include "core/change/command.h"
 #include "core/change/joined.h"
 #include "core/change/undo.h"
 #include "core/cluster/outcome.h"
@@ -29,6 +31,7 @@ struct audit {
 	struct statefile_task loading; /* owns all other members while it is busy */
 	atomic_bool is_cancelled;
 	char since[UNITS_TEXT_MAX], until[UNITS_TEXT_MAX]; /* of audit_new_changes, as in a record; "": no limit */
+	struct map *topics;       /* of audit_limit_to_deletion, as a set; NULL: no limit */
 	struct audit_bad bad[AUDIT_BAD_MAX];
 	size_t n_bad, n_bad_all;
 	struct err error;         /* code ERR_NONE: none */
@@ -80,6 +83,7 @@ void audit_free(struct audit **pp)
 	au->is_cancelled = true;
 	statefile_task_wait(&au->loading);
 	forget(au);
+	map_free(&au->topics, NULL);
 	mem_free(&au->records);
 	mem_free(pp);
 }
@@ -165,12 +169,36 @@ static bool is_wanted_change(const struct audit *au, const char *line)
 	return !record_line_has_run(at) || strstr(at, "\"duty\":\"") != NULL;
 }
 
+/* An edited line may spell a name in another way, so a line is parsed if in doubt. */
+static bool may_name_a_topic(const struct map *topics, const char *line)
+{
+	static const char key[] = "\"topic\"";
+	char name[TOPIC_NAME_MAX + 1];
+
+	for (const char *at = strstr(line, key); at != NULL; at = strstr(at, key)) {
+		at += strlen(key);
+		if (str_starts(at, ":null"))
+			continue;
+		if (!str_starts(at, ":\""))
+			return true;
+		at += strlen(":\"");
+		size_t length = strcspn(at, "\"\\");
+		bool is_plain = at[length] == '"' && str_copyn(name, sizeof(name), at, length);
+
+		if (!is_plain || map_find(topics, name) != NULL)
+			return true;
+	}
+	return false;
+}
+
 static bool wants_line(void *ctx, const char *line)
 {
 	struct audit *au = ctx;
 
 	if (au->since[0] != '\0')
 		return is_wanted_change(au, line);
+	if (au->topics != NULL)
+		return may_name_a_topic(au->topics, line) && !record_line_has_run(line);
 	return !au->is_cancelled && (!au->is_ledger || ledger_wants(&au->ledger, line));
 }
 
@@ -194,6 +222,17 @@ bool audit_refresh(struct audit *au)
 {
 	statefile_task_wait(&au->loading);
 	return read_news(au);
+}
+
+void audit_limit_to_deletion(struct audit *au, const struct command *cm)
+{
+	statefile_task_wait(&au->loading);
+	forget(au);
+	au->place = (struct journal_place){ .offset = 0 };
+	map_free(&au->topics, NULL);
+	au->topics = map_new();
+	for (size_t i = 0; i < cm->n_items; i++)
+		map_set(au->topics, cm->items[i].topic, au);
 }
 
 static void load(void *au)

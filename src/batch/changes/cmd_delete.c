@@ -449,6 +449,7 @@ static void draft(struct batch_change *bc)
 	batch_change_draft(bc);
 	if (bc->job->excluded)
 		warn_of_unused_exclusions(bc->job);
+	audit_limit_to_deletion(bc->op->journal, bc->cm);
 	leave_out_repeats(bc);
 	add_unlisted(bc);
 }

@@ -6,10 +6,12 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <cmocka.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "app/audit.h"
 #include "app/gate.h"
 #include "app/session/operate.h"
 #include "base/err.h"
@@ -156,11 +158,53 @@ static void what_another_one_left_is_unknown(void **state)
 	end(&co);
 }
 
+static void append(const struct console_like *co, const char *line)
+{
+	FILE *file = fopen(co->path, "a");
+
+	assert_non_null(file);
+	fprintf(file, "%s\n", line);
+	assert_int_equal(fclose(file), 0);
+}
+
+/* The appended lines are no records, so each line that is parsed counts as bad. */
+static void a_deletion_parses_only_the_lines_of_its_topics(void **state)
+{
+	struct command *cm = command_new(&command_delete_topics);
+	struct audit *au = audit_new_index();
+	struct console_like co;
+
+	begin(&co);
+	send(&co);
+	struct command_facts fa = facts(&co);
+
+	assert_true(command_add_topic(cm, fa.cl, "orders", true));
+	append(&co, "{\"items\":[{\"topic\":\"order\"},{\"topic\":\"orders2\"},{\"topic\":null}]}");
+	append(&co, "{\"items\":[{\"topic\":\"orders\"}],\"run\":\"drain\"}");
+	audit_refresh(au);
+	assert_int_equal(audit_state(au).n_bad_all, 2);
+
+	audit_limit_to_deletion(au, cm);
+	assert_true(intents_recall(audit_index(au, NULL), cm, &fa));
+	assert_int_not_equal(cm->items[0].earlier.id, 0);
+	assert_int_equal(audit_state(au).n_bad_all, 0);
+
+	append(&co, "{\"items\":[{\"topic\":\"other\"},{\"topic\":\"orders\"}]}");
+	append(&co, "{\"items\":[{\"topic\" : \"orders\"}]}");
+	append(&co, "{\"items\":[{\"topic\":\"\\u006frders\"}]}");
+	audit_refresh(au);
+	assert_int_equal(audit_state(au).n_bad_all, 3);
+	audit_free(&au);
+	command_free(&cm);
+	end(&co);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_this_console_carries_out_is_under_way),
 		cmocka_unit_test(what_another_one_left_is_unknown),
+		cmocka_unit_test(a_deletion_parses_only_the_lines_of_its_topics),
 	};
 
 	return cmocka_run_group_tests_name("ui/views/journal_source", tests, NULL, NULL);
