@@ -28,20 +28,38 @@ static size_t count_pending_configs(const struct batch_job *job)
 /* Many topics take many rounds, so --timeout limits only the time without an answer. */
 static void await_dates(struct batch_job *job)
 {
+	const struct traffic *tr = job->cl->traffic;
 	mono_ms deadline = batch_deadline(job, job->opt->timeout);
-	wall_ms answered = job->cl->traffic->answered;
+	mono_ms said = session_mono(job->world.ss), counted = { 0 };
+	wall_ms answered = tr->answered;
+	uint32_t n_rounds = tr->n_rounds;
 	size_t n_configs = 0;
 
 	do {
-		bool has_news = job->cl->traffic->answered.ms != answered.ms ||
-			count_pending_configs(job) != n_configs;
+		mono_ms now = session_mono(job->world.ss);
 
-		if (has_news)
+		if (tr->answered.ms != answered.ms)
 			deadline = batch_deadline(job, job->opt->timeout);
-		answered = job->cl->traffic->answered;
+		answered = tr->answered;
+		/* A count visits each topic, and dates change only at the end of a round. */
+		bool is_counted = n_configs == 0 && tr->n_rounds == n_rounds && counted.ms &&
+			mono_since(now, counted) < CHECK_EVERY_MS;
+
+		if (is_counted)
+			continue;
+		size_t n_dates = activity_count_pending(job->cl, session_needs(job->world.ss));
+		size_t n_configs_before = n_configs;
+
 		n_configs = count_pending_configs(job);
-		if (n_configs + activity_count_pending(job->cl, session_needs(job->world.ss)) == 0)
+		n_rounds = tr->n_rounds;
+		counted = now;
+		if (n_configs != n_configs_before)
+			deadline = batch_deadline(job, job->opt->timeout);
+		if (n_configs + n_dates == 0)
 			break;
+		if (n_dates > 0 && batch_progress_is_due(job, &said))
+			batch_say(arena_printf(job->ar, "still to read: the dates of %s",
+				str_counted(job->ar, n_dates, "topic")));
 	} while (batch_wait(job, deadline, CHECK_EVERY_MS));
 	batch_date_answer(job);
 }

@@ -36,6 +36,7 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 {
 	struct session *ss = job->world.ss;
 	mono_ms deadline = batch_deadline(job, job->opt->timeout);
+	mono_ms said = session_mono(ss);
 	const char *why;
 	size_t n_unread;
 
@@ -43,6 +44,9 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 	do {
 		why = poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
 		n_unread = session_count_configs(ss, &configs_owner).n_unread;
+		if (n > REQUEST_TOPICS && batch_progress_is_due(job, &said))
+			batch_say(arena_printf(job->ar, "still to read: %s",
+				str_counted(job->ar, n_unread, "topic config")));
 	} while (n_unread > 0 && !why && batch_wait(job, deadline, -1));
 	if (!is_probe)
 		warn_refused(job);

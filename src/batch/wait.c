@@ -2,6 +2,8 @@
 /* The only place where a batch command turns the loop. */
 #include "batch/wait.h"
 
+enum { PROGRESS_EVERY_MS = 5000 };
+
 /* The session's clock stands between two turns, and a plan can take seconds there. */
 mono_ms batch_deadline(const struct batch_job *job, dur_ms limit)
 {
@@ -31,6 +33,16 @@ bool batch_wait_despite_signal(struct batch_job *job, mono_ms deadline, dur_ms e
 bool batch_wait(struct batch_job *job, mono_ms deadline, dur_ms every)
 {
 	return !job->loop.signal && batch_wait_despite_signal(job, deadline, every);
+}
+
+bool batch_progress_is_due(const struct batch_job *job, mono_ms *said)
+{
+	mono_ms now = session_mono(job->world.ss);
+
+	if (job->opt->output != OUTPUT_TABLE || mono_since(now, *said) < PROGRESS_EVERY_MS)
+		return false;
+	*said = now;
+	return true;
 }
 
 void batch_date_answer(struct batch_job *job)

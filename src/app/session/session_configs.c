@@ -20,6 +20,7 @@
 
 enum {
 	CHOOSE_EVERY_MS = 100,
+	WALKED_SHARE = 8,
 	FILL_TOPICS = 50,
 	FILL_EVERY_MS = 1000,
 	UNKNOWN_TOPIC_MS = 1000, /* a new topic reaches the brokers' caches at different times */
@@ -88,6 +89,26 @@ static void add_unread(
 	}
 }
 
+/*
+ * The topic at `i` of a need; NULL: it doesn't exist. `i` must rise from call to call, and `*at` is
+ * 0 at first. Both lists are sorted, so a large need is faster to walk than to look up.
+ */
+static const struct topic *needed_topic(
+	const struct cluster *cl, const struct need *need, size_t i, size_t *at)
+{
+	if (need->n_topics < cl->n_topics / WALKED_SHARE)
+		return cluster_topic_find(cl, need->topics[i]);
+	for (; *at < cl->n_topics; (*at)++) {
+		int order = topic_name_cmp(cl->topics[*at]->name, need->topics[i]);
+
+		if (order == 0)
+			return cl->topics[(*at)++];
+		if (order > 0)
+			break;
+	}
+	return NULL;
+}
+
 static void add_needed(
 	struct config_batch *batch, const struct session *ss, const struct need *need, mono_ms now)
 {
@@ -95,8 +116,8 @@ static void add_needed(
 	const struct config_refresh *rule =
 		need->is_urgent ? &refresh_of_run : &pace_of(configs)->view;
 
-	for (size_t i = 0; i < need->n_topics && batch->n < POLL_SUBJECTS_MAX; i++) {
-		const struct topic *tp = cluster_topic_find(session_cluster(ss), need->topics[i]);
+	for (size_t i = 0, at = 0; i < need->n_topics && batch->n < POLL_SUBJECTS_MAX; i++) {
+		const struct topic *tp = needed_topic(session_cluster(ss), need, i, &at);
 
 		if (tp &&
 			(configs->repeats ? is_due(configs, tp, rule, need->n_topics, now)
@@ -312,8 +333,8 @@ struct config_counts session_count_configs(const struct session *ss, const void 
 	if (!session_polls_configs(ss))
 		return counts;
 	for (size_t at = 0; (need = need_next(needs, NEED_OVERRIDES, &at));)
-		for (size_t i = 0; i < need->n_topics; i++)
-			count_config(&counts, cluster_topic_find(cl, need->topics[i]));
+		for (size_t i = 0, place = 0; i < need->n_topics; i++)
+			count_config(&counts, needed_topic(cl, need, i, &place));
 	return counts;
 }
 

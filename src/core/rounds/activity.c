@@ -110,9 +110,11 @@ static size_t count_topics(const struct cluster *cl, const struct need *need)
 /* NULL: the topic doesn't exist, or its partitions aren't read yet. */
 static const struct topic *topic_at(const struct cluster *cl, const struct need *need, size_t i)
 {
-	const struct topic *tp =
-		need->n_topics > 0 ? cluster_topic_find(cl, need->topics[i]) : cl->topics[i];
+	const struct topic *tp = i < cl->n_topics ? cl->topics[i] : NULL;
 
+	/* A need that names all topics has them in the cluster's order, which saves the lookup. */
+	if (need->n_topics > 0 && !(tp && str_same(tp->name, need->topics[i])))
+		tp = cluster_topic_find(cl, need->topics[i]);
 	return tp && tp->n_parts > 0 ? tp : NULL;
 }
 
@@ -160,7 +162,7 @@ static enum urgency highest_urgency(const struct cluster *cl, const struct need_
 	if (needs_have(needs, NEED_FORECAST | NEED_NEWEST_RECORDS))
 		return NOT_DUE;
 	for (size_t at = 0; (need = need_next(needs, NEED_ACTIVITY, &at));) {
-		for (size_t i = 0; i < count_topics(cl, need); i++) {
+		for (size_t i = 0; i < count_topics(cl, need) && highest != NAMED_PENDING; i++) {
 			const struct topic *tp = topic_at(cl, need, i);
 			enum urgency urgency = tp ? urgency_of(cl, need, tp) : NOT_DUE;
 
