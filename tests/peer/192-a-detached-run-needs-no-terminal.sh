@@ -55,6 +55,7 @@ poll has_no_run_process
 
 detach full --log-dir-size 1GB >/dev/null
 poll has_requests 'change order full=' 1
+is 'the start of a process is no warning' "$(grep -c 'Warning resolved' "$runs"/full-*.json)" 0
 given '{topics: {other: {partitions: {"0": {replicas: [3], size: 900000000}}}}}'
 ok 'a full target disk pauses the run' poll has_state full paused
 console_start KAFOPS_VIEW= --operate --bootstrap-server "$address"
@@ -66,7 +67,6 @@ ok 'without an answer, the run cancels the copy' poll has_requests 'change order
 given '{topics: {other: null, full: {partitions: {"0": {replicas: [1], isr: [1], adding: [], removing: [], epoch: 2}}}}}'
 ok '... and ends' poll has_no_run_process
 ok '... as cancelled' has_state full cancelled
-is 'the start of a process is no warning' "$(grep -c 'Warning resolved' "$runs"/full-*.json)" 0
 
 detach lost >/dev/null
 poll has_requests 'change order lost=' 1
