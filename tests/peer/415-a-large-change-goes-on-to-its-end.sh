@@ -10,8 +10,7 @@ readonly profile=(--config "$scratch/config" --cluster p)
 printf '[profile p]\nmany-percent = 100\nmany-topics = 100\ngroup-topics = 1\n' >"$scratch/config"
 
 brokers_with '{kraft: true, brokers: {"1": {}, "2": {}, "3": {}}, topics: {other: {partitions: {"0": {}}}}}'
-harness_env+=(JITTER_ONLY=none JITTER_LEAP="$scratch/leap" LD_PRELOAD="$top_builddir/tests/tools/jitter.so"
-    ASAN_OPTIONS="$ASAN_OPTIONS:log_path=$scratch/asan.san:verify_asan_link_order=0")
+manual_clocks
 
 # delete_all PREFIX COUNT: prints the exit status, and how many topics Kafka has accepted.
 delete_all()
@@ -49,7 +48,7 @@ is 'it also waits until they show the outcome of a request without an answer' "$
 
 begin c '{request: "delete", delay: 1}'
 poll is_waiting
-ln -s 61 "$scratch/leap"
+leap_clocks 61
 wait "$deleting"
 sent=$(requests delete)
 is 'it ends if the brokers never catch up' "$(<"$scratch/result")" "5 $sent"

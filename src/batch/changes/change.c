@@ -20,7 +20,6 @@
 
 /* Five seconds after a signal, the program ends without an answer. */
 enum { STOPPING_MS = 4000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
-enum { PROGRESS_MS = 5000 };
 
 bool batch_change_check_usage(const struct batch_job *job, struct err *err)
 {
@@ -363,7 +362,8 @@ static void await_answers(struct batch_change *bc)
 	bool has_limit = bc->job->opt->watch_for > 0;
 	bool has_warned = false;
 	wall_ms announced = { 0 };
-	mono_ms progress_at = batch_deadline(bc->job, PROGRESS_MS);
+	bool has_several_requests = bc->cm->n_items > command_group(bc->cm, bc->op->po);
+	mono_ms said = session_mono(bc->op->ss);
 
 	while (change_running(cg) && wait_a_turn(bc)) {
 		if (bc->op->has_missed_watch && !has_warned) {
@@ -372,13 +372,9 @@ static void await_answers(struct batch_change *bc)
 				"warning: Can't check the remaining topics for new clients, "
 				"because the brokers didn't answer in time.");
 		}
-		bool is_progress_due = session_mono(bc->op->ss).ms >= progress_at.ms;
-		bool has_several_requests = bc->cm->n_items > command_group(bc->cm, bc->op->po);
-
-		if (is_progress_due && has_several_requests && !change_awaits_quota(cg)) {
+		if (has_several_requests && !change_awaits_quota(cg) &&
+			batch_progress_is_due(bc->job, &said))
 			say_progress(bc);
-			progress_at = batch_deadline(bc->job, PROGRESS_MS);
-		}
 		if (!change_awaits_quota(cg))
 			continue;
 		if (has_limit && session_mono(bc->op->ss).ms >= bc->deadline.ms) {
@@ -653,7 +649,7 @@ static void put_item(struct batch_change *bc, const struct command_item *it)
 	if (bc->shared)
 		json_object_update(out, bc->shared);
 	if (form->fill == NULL || form->fill(bc, it, out))
-		json_push(bc->job->items, out);
+		items_push(bc->job->items, out);
 	else
 		json_decref(out);
 }
