@@ -18,8 +18,7 @@ bool batch_wait(struct batch_job *job, mono_ms deadline, dur_ms every);
 /* The same, but also after a signal. */
 bool batch_wait_despite_signal(struct batch_job *job, mono_ms deadline, dur_ms every);
 
-/* True every few seconds, if a person reads the output. `*said` is the start of the wait at first.
- */
+/* True every few seconds, if a person reads the output. Set `*said` to the wait's start. */
 bool batch_progress_is_due(const struct batch_job *job, mono_ms *said);
 
 /* Dates the answer at the latest turn. A wait doesn't, because a change is dated at its check. */

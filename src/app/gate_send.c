@@ -257,7 +257,10 @@ void gate_send_next(struct gate *g)
 
 /* ---- outcomes ---- */
 
-/* Stale data shows no outcome, and an unknown outcome would stop the rest of a large change. */
+/*
+ * An unknown outcome would stop the rest of a large change. After stale data, only a new reading
+ * shows the outcome.
+ */
 static dur_ms look_limit(const struct gate *g, const struct cluster *cl)
 {
 	const struct change *cg = &g->change;

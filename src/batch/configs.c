@@ -36,7 +36,7 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 {
 	struct session *ss = job->world.ss;
 	mono_ms deadline = batch_deadline(job, job->opt->timeout);
-	mono_ms said = session_mono(ss);
+	mono_ms said = batch_deadline(job, 0);
 	const char *why;
 	size_t n_unread;
 

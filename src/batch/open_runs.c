@@ -39,9 +39,9 @@ const char *open_run_text(struct batch_job *job, const struct run_entry *entry)
 	if (alarm.cause)
 		return arena_printf(
 			job->ar, "run %s %s: %s. %s", entry->id, alarm.brief, done, alarm.detail);
-	if (run_entry_stall(entry))
+	if (run_entry_stuck_text(entry))
 		return arena_printf(job->ar, "run %s is stuck: %s. %s", entry->id, done,
-			run_entry_stall(entry));
+			run_entry_stuck_text(entry));
 	return arena_printf(
 		job->ar, "run %s is %s: %s", entry->id, run_entry_state(entry).text, done);
 }
@@ -50,7 +50,7 @@ const struct run_part *open_run_stand_in(struct batch_job *job, const struct run
 {
 	const struct run_part *part = open_run_part(job, entry);
 
-	if (!part || run_needs_person(entry) || run_entry_stall(entry))
+	if (!part || run_needs_person(entry) || run_entry_stuck_text(entry))
 		return part;
 	if (!run_entry_has_driver(entry))
 		return NULL;
@@ -67,7 +67,7 @@ void open_runs_report(struct batch_job *job)
 
 		if (!open_run_part(job, entry))
 			continue;
-		if (run_needs_person(entry) || run_entry_stall(entry))
+		if (run_needs_person(entry) || run_entry_stuck_text(entry))
 			batch_warn(job, "%s", open_run_text(job, entry));
 		else if (!run_entry_has_driver(entry))
 			batch_warn(job,

@@ -5,12 +5,16 @@
 enum { PROGRESS_EVERY_MS = 5000 };
 
 /* The session's clock stands between two turns, and a plan can take seconds there. */
-mono_ms batch_deadline(const struct batch_job *job, dur_ms limit)
+static mono_ms now_of(const struct batch_job *job)
 {
 	const struct session *ss = job->world.ss;
-	mono_ms now = session_replay(ss).is_replay ? session_mono(ss) : loop_real_mono();
 
-	return (mono_ms){ now.ms + limit };
+	return session_replay(ss).is_replay ? session_mono(ss) : loop_real_mono();
+}
+
+mono_ms batch_deadline(const struct batch_job *job, dur_ms limit)
+{
+	return (mono_ms){ now_of(job).ms + limit };
 }
 
 mono_ms batch_deadline_of_for(const struct batch_job *job, mono_ms since)
@@ -26,6 +30,7 @@ bool batch_wait_despite_signal(struct batch_job *job, mono_ms deadline, dur_ms e
 
 	if (left <= 0)
 		return false;
+	left = dur_longer(mono_since(deadline, now_of(job)), 0);
 	loop_turn(&job->loop, dur_sooner(left, every));
 	return true;
 }
@@ -37,7 +42,7 @@ bool batch_wait(struct batch_job *job, mono_ms deadline, dur_ms every)
 
 bool batch_progress_is_due(const struct batch_job *job, mono_ms *said)
 {
-	mono_ms now = session_mono(job->world.ss);
+	mono_ms now = now_of(job);
 
 	if (job->opt->output != OUTPUT_TABLE || mono_since(now, *said) < PROGRESS_EVERY_MS)
 		return false;

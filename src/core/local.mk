@@ -478,7 +478,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/schedule.c \
 	src/core/run/driver/schedule.h \
 	src/core/run/driver/settings.c \
-	src/core/run/driver/stall.c \
+	src/core/run/driver/stuck.c \
 	src/core/run/driver/watch.c \
 	src/core/run/file/run_format.h \
 	src/core/run/file/run_read.c \

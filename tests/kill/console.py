@@ -31,16 +31,14 @@ def press(folder, keys, effect):
 
 
 def resume(folder, name, *options):
-    """Returns right after the confirmation."""
+    """Returns right after the key that resumes the run."""
     tmux(folder, "new-session", "-d", "-x", 120, "-y", 35, "env", f"XDG_STATE_HOME={folder}",
          os.environ["KAFOPS"], "--operate", *options)
     wait_for(folder, r" (live|polled) ")
     press(folder, [":runs", "Enter"], rf"\b{name}\b.* of 3 done")
     press(folder, [f"/{name}", "Enter"], rf"> +{name}\b")
     press(folder, ["Enter"], "No process drives")
-    press(folder, ["c"], r"Resume it\?")
-    press(folder, ["yes"], r"yes or no\) yes")
-    tmux(folder, "send-keys", "Enter")
+    tmux(folder, "send-keys", "c")
 
 
 def processes(folder):

@@ -52,5 +52,5 @@ given '{brokers: {"2": {frozen: false}}}'
 given '{brokers: {"1": {frozen: true}, "3": {frozen: true}}}'
 isr t12 '[2]'
 is 'two old caches permit no stop' "$(answer_of .verdict safe-to-stop 2 --timeout 3s)" '5 "unknown"'
-ok '... and the answer says why' warns 'another broker reports more replicas out of sync'
+ok '... and the answer says why' warns 'Broker 2 disagrees with the other brokers: it reports more replicas'
 done_testing

@@ -36,5 +36,5 @@ is 'a late answer with the offset -1 still names the reader' \
     "$(answer_of '[.items[] | [.group, .state, .lag, .why]]' groups --topic mails)" \
     '0 [["stopped",null,null,"Kafka reports no lag for mails 0"]]'
 is '... and wait counts no records for it' \
-    "$(answer_of '.items[].why' wait --until caught-up --group queue --for 4s)" '4 "queue: Kafka reports no lag for jobs-0"'
+    "$(answer_of '.items[].why' wait --until caught-up --group queue --for 4s)" '4 "queue: the lag of jobs-0 is unknown"'
 done_testing

@@ -135,7 +135,10 @@ void runs_steer(struct console *co, enum run_verb verb)
 				  "waiting for.",
 			help);
 	}
-	if (*help && verbs[verb].question && !is_plain_resume)
+	/* A second order would find the run active, and open its gates. */
+	bool needs_no_question = is_plain_resume && !entry->has_orders;
+
+	if (*help && verbs[verb].question && !needs_no_question)
 		console_ask(co,
 			(struct ui_question){ verbs[verb].question, help, .answer = confirm_order },
 			"");

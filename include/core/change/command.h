@@ -139,7 +139,7 @@ struct command_ops {
 	unsigned refreshes;
 	bool needs_order;   /* no request follows one in which an item failed */
 	bool is_per_broker; /* a broker that refuses or doesn't answer doesn't stop the others */
-	bool is_parallel;   /* with is_per_broker: each broker gets its next request at once */
+	bool is_parallel;   /* with is_per_broker: each round sends one request to every broker */
 	bool is_local;      /* the broker executes it without the controller */
 	bool is_separable;  /* a harm stops only its own item, and the others are sent */
 	bool can_deselect;  /* the operator may leave out single items; needs check_items */

@@ -21,6 +21,7 @@ struct confirmation {
 	bool is_required;        /* false: the cluster has no such source, or this is a recording */
 	bool is_source_changing; /* another broker is about to replace its answer */
 	bool is_contradicted;    /* one of them shows more replicas out of sync */
+	int32_t contradicted_by; /* that broker */
 	mono_ms as_of;           /* they had nothing newer or worse by then; {0}: not yet */
 	int32_t controller;      /* that those without an older cache name; else BROKER_NONE */
 	mono_ms controller_as_of; /* {0}: no other broker has answered */

@@ -50,7 +50,7 @@ struct driver_status {
 	bool lacks_access;       /* a missing right or connection causes `lacks_throttle` */
 	bool cannot_act;         /* the process can't act, so another one may take over */
 	bool has_failed;         /* that has lasted, or it can't save the run; `blocker` says why */
-	const char *stall;       /* says that no copy grows; NULL: they grow, or needn't */
+	const char *stuck;       /* says that no copy grows; NULL: they grow, or needn't */
 	bool is_long_stuck;      /* that has lasted, so the run needs a person */
 	size_t n_unlisted;       /* after driver_leave: moving partitions that may lack an entry */
 };

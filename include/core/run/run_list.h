@@ -55,7 +55,7 @@ bool run_entry_has_blocker(const struct run_entry *entry);
 /* Why the process that drives the run can't do its work, or NULL. */
 const char *run_entry_failure(const struct run_entry *entry);
 /* What its driver says if no copy of the run grows, or NULL. */
-const char *run_entry_stall(const struct run_entry *entry);
+const char *run_entry_stuck_text(const struct run_entry *entry);
 /* Another process may take over, because the holder is stalled or can't act. */
 bool run_entry_allows_takeover(const struct run_entry *entry);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */

@@ -40,7 +40,7 @@ static void write_status(const struct driver_status *status, struct strbuf *out)
 	json_put(doc, "version", json_integer(STATUS_VERSION));
 	json_put(doc, "verifying", json_boolean(status->phase == DRIVER_VERIFYING));
 	json_put(doc, "blocker", json_text(status->blocker));
-	json_put(doc, "stall", json_text(status->stall));
+	json_put(doc, "stuck", json_text(status->stuck));
 	json_put(doc, "wait_reason", json_text(status->wait_reason));
 	/* It is derived from two clocks, so its milliseconds would change with each step. */
 	json_put(doc, "rises_at", json_integer(status->rises_at.ms / 1000 * 1000));
@@ -106,7 +106,7 @@ static bool read_status(const json_t *doc, struct driver_status *status)
 	*status =
 		(struct driver_status){ .phase = is_verifying ? DRIVER_VERIFYING : DRIVER_MOVING };
 	status->blocker = json_string_value(json_object_get(doc, "blocker"));
-	status->stall = json_string_value(json_object_get(doc, "stall"));
+	status->stuck = json_string_value(json_object_get(doc, "stuck"));
 	status->wait_reason = json_string_value(json_object_get(doc, "wait_reason"));
 	status->rises_at.ms = json_integer_value(json_object_get(doc, "rises_at"));
 	for (size_t i = 0; i < N_FLAGS; i++)

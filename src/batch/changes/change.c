@@ -355,7 +355,7 @@ static void say_progress(const struct batch_change *bc)
 	batch_say(text.s);
 }
 
-/* --for ends a wait for the quota, but never the wait for an answer. */
+/* --for ends a wait between two requests, but never the wait for an answer. */
 static void await_answers(struct batch_change *bc)
 {
 	const struct change *cg = bc->op->change;
@@ -375,9 +375,14 @@ static void await_answers(struct batch_change *bc)
 		if (has_several_requests && !change_awaits_quota(cg) &&
 			batch_progress_is_due(bc->job, &said))
 			say_progress(bc);
+		bool is_over = has_limit && session_mono(bc->op->ss).ms >= bc->deadline.ms;
+
+		if (is_over && change_awaits_brokers(cg, bc->job->cl))
+			gate_stop_because(
+				bc->op->gate, "--for ended during the wait for current data");
 		if (!change_awaits_quota(cg))
 			continue;
-		if (has_limit && session_mono(bc->op->ss).ms >= bc->deadline.ms) {
+		if (is_over) {
 			gate_stop_because(
 				bc->op->gate, "--for ended during the wait for " TEXT_QUOTA);
 		} else if (announced.ms != cg->retry_at.ms) {

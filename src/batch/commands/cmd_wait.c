@@ -392,8 +392,8 @@ static struct backlog_of_partition check_share(
 	if (pa->lag > 0)
 		left.n = MIN(pa->lag, n_offsets);
 	else
-		left.why = arena_printf(
-			wa->job->ar, "Kafka reports no lag for %s", name_of(wa, pa->log));
+		left.why =
+			arena_printf(wa->job->ar, "the lag of %s is unknown", name_of(wa, pa->log));
 	return left;
 }
 

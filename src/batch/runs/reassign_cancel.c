@@ -310,7 +310,7 @@ int reassign_cancel(struct reassign *re)
 		batch_warn(re->job,
 			"If you can't fix the runs folder now, repeat --cancel with another "
 			"--runs-dir, and without the name of a run. That cancels the moves in "
-			"progress, and leaves their throttles.");
+			"progress, also those of other tools, and leaves their throttles.");
 	find_owners(re);
 	status = reassign_end_orders(re, reassign_wait(re, is_cancelled));
 	warn_unmet_of_others(re);

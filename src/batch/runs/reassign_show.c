@@ -194,8 +194,8 @@ int reassign_list_runs(struct reassign *re)
 				re->job, "Run %s: %s", entry->id, run_stalled_text(entry, re->ar));
 		else if (run_entry_is_open(entry) && run_entry_allows_takeover(entry))
 			batch_warn(re->job, "Run %s: %s", entry->id, entry->posted->blocker);
-		else if (run_entry_stall(entry))
-			batch_warn(re->job, "Run %s: %s", entry->id, run_entry_stall(entry));
+		else if (run_entry_stuck_text(entry))
+			batch_warn(re->job, "Run %s: %s", entry->id, run_entry_stuck_text(entry));
 		if (!entry->run) {
 			batch_warn(re->job, "%s", entry->error);
 			re->job->is_undecided = true;

@@ -8,7 +8,7 @@
 #include "core/cluster/unlisted.h"
 #include "optimise.h"
 
-/* A balance of more brokers than this takes only the steps of so many, and divides them. */
+/* All brokers together get the steps of this many full searches. */
 enum { FULL_SEARCHES = 3 };
 
 /* Moves are collected over all brokers, because a plan is only cheap to write in order. */

@@ -173,7 +173,7 @@ static void find_runs(struct survey *su)
 			add(su, HEALTH_RUN_ATTENTION, 1,
 				arena_printf(su->ar, "run %.*s %s", (int)run_name_length(entry->id),
 					entry->id, alarm.brief));
-		else if (run_entry_stall(entry))
+		else if (run_entry_stuck_text(entry))
 			add(su, HEALTH_RUN_UNFINISHED, 1,
 				arena_printf(su->ar, "run %.*s is stuck",
 					(int)run_name_length(entry->id), entry->id));

@@ -435,9 +435,11 @@ static void check_freshness(struct stop_survey *su)
 				.is_lasting = true });
 	if (cl->n_links_up == 0 && cluster_brokers_up(cl) > 0)
 		doubt(su, STOP_UNREACHED, BROKER_NONE, NULL);
-	if (evidence.gap == GAP_PENDING)
-		doubt(su, STOP_PENDING, BROKER_NONE,
-			cluster_is_contradicted(cl) ? CONTRADICTED_TEXT : NULL);
+	if (evidence.gap == GAP_PENDING && cluster_is_contradicted(cl))
+		doubt(su, STOP_PENDING, cl->confirmation.contradicted_by,
+			"it reports more replicas out of sync");
+	else if (evidence.gap == GAP_PENDING)
+		doubt(su, STOP_PENDING, BROKER_NONE, NULL);
 	else if (evidence.gap == GAP_HUNG_CONTROLLER)
 		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
 	else if (evidence.gap == GAP_UNPROBED)

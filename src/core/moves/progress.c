@@ -367,7 +367,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 				: rate_without_mark(run->rates[i].wanted);
 	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
 		(entry->held == HELD_BY_NONE ? has_waiting : run->lag_throttle > 0);
-	ta->is_on_hold |= is_waiting(entry, ta->now) || run_entry_stall(entry);
+	ta->is_on_hold |= is_waiting(entry, ta->now) || run_entry_stuck_text(entry);
 	ta->pr.has_all_times &= !(has_waiting && run_entry_has_blocker(entry));
 	ta->is_blocked |= run_entry_status(entry) && run_entry_status(entry)->has_closed_gate;
 	ta->n_runs++;

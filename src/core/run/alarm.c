@@ -65,11 +65,11 @@ struct run_alarm run_alarm_of(const struct run_entry *entry, struct arena *ar)
 		return (struct run_alarm){ .cause = "driver-cannot-act",
 			.brief = "has a driver that can't act",
 			.detail = run_entry_failure(entry) };
-	if (run->limit == LIMIT_NONE && run_entry_stall(entry) &&
+	if (run->limit == LIMIT_NONE && run_entry_stuck_text(entry) &&
 		run_entry_status(entry)->is_long_stuck)
 		return (struct run_alarm){ .cause = "copies-stuck",
 			.brief = "is stuck",
-			.detail = run_entry_stall(entry) };
+			.detail = run_entry_stuck_text(entry) };
 	return alarm_of_limit(entry);
 }
 

@@ -41,13 +41,13 @@ const char *run_entry_failure(const struct run_entry *entry)
 	return status && status->has_failed ? status->blocker : NULL;
 }
 
-const char *run_entry_stall(const struct run_entry *entry)
+const char *run_entry_stuck_text(const struct run_entry *entry)
 {
 	const struct driver_status *status = run_entry_status(entry);
 
 	if (!status || !run_entry_has_driver(entry) || run_entry_allows_takeover(entry))
 		return NULL;
-	return status->stall;
+	return status->stuck;
 }
 
 bool run_entry_allows_takeover(const struct run_entry *entry)

@@ -189,7 +189,7 @@ const char *klink_why(const struct klink *ln);
 /* ---- kclient_login ---- */
 /* When this connection may begin, for the sake of its login; {0}: at any time. */
 mono_ms klogin_due(const struct klink *ln);
-/* Lets the connections log in that may do so now. `write` is the connection of kafka_write, or NULL. */
+/* Lets the connections log in that may do so now. */
 void klogin_turn(struct kclient *kc);
 /* False: the login was refused, and this broker must not get it again yet. */
 bool klogin_may_try(const struct kclient *kc, int32_t broker, struct err *err);

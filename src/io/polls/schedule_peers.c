@@ -100,6 +100,7 @@ struct peer_tally {
 	bool is_open;       /* a peer owes its answer, or has a newer cache */
 	mono_ms as_of;      /* of the oldest answer */
 	int32_t controller; /* as in struct confirmation */
+	int32_t worse_peer;
 };
 
 static struct peer_tally tally_peers(const struct schedule *sched)
@@ -122,9 +123,12 @@ static struct peer_tally tally_peers(const struct schedule *sched)
 		tally.is_open |= differs && view_is_newer(&br->view, &source->view);
 		tally.as_of = mono_earliest(tally.as_of, br->compared);
 		tally.n_answers++;
-		tally.n_worse += !is_older && br->view.n_lagging > source->view.n_lagging;
 		if (is_older)
 			continue;
+		if (br->view.n_lagging > source->view.n_lagging) {
+			tally.n_worse++;
+			tally.worse_peer = br->id;
+		}
 		if (n_named++ == 0)
 			tally.controller = br->view.controller;
 		else if (br->view.controller != tally.controller)
@@ -172,6 +176,7 @@ struct confirmation schedule_confirmation(struct schedule *sched)
 	return (struct confirmation){ .is_required = true,
 		.is_source_changing = source_has_next(sched),
 		.is_contradicted = tally.n_worse > 0,
+		.contradicted_by = tally.worse_peer,
 		.as_of = source->confirmed,
 		.controller = tally.controller,
 		.controller_as_of = tally.as_of };

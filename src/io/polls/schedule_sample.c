@@ -174,7 +174,9 @@ const struct poll_subjects *schedule_sample(struct schedule *sched, int32_t id)
 {
 	struct polled_broker *br = target_find(sched, id);
 	/* A sample would end the peer's contradiction, although the peer may be right. */
-	bool is_whole = must_list_all(&sched->source, id) || (br && br->view.has_hidden_fault);
+	bool contradicts =
+		br && br->view.has_hidden_fault && !view_is_newer(&sched->source.view, &br->view);
+	bool is_whole = must_list_all(&sched->source, id) || contradicts;
 
 	if (br)
 		br->is_asked_whole = is_whole;
@@ -224,6 +226,5 @@ void sample_take_whole(struct schedule *sched, struct polled_broker *br,
 		return;
 	}
 	sample_end_whole(sched);
-	if (!view->has_hidden_fault) /* a sample follows as usual */
-		slot_plan(sched, &br->slots[POLL_PEER_METADATA], 0, now);
+	slot_plan(sched, &br->slots[POLL_PEER_METADATA], 0, now); /* no rest for its size */
 }

@@ -400,6 +400,13 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 	case STOP_NO_OFFSETS:
 		return (struct doubt_text){ next_leader_doubt(doubt, ar), rights };
 	case STOP_PENDING:
+		if (doubt->why)
+			return doubt_printf(ar,
+				"If that lasts, a broker has old metadata. The controller's log "
+				"shows "
+				"which broker it can't update.",
+				"Broker %d disagrees with the other brokers", node);
+		break;
 	case STOP_NO_DOUBT:
 		break;
 	}

@@ -56,7 +56,7 @@ bool move_is_on_hold(const struct run_list *list, const struct move *mv)
 {
 	const struct run_entry *owner = move_owner(list, mv);
 
-	return owner && (owner->run->mode == RUN_PAUSED || run_entry_stall(owner));
+	return owner && (owner->run->mode == RUN_PAUSED || run_entry_stuck_text(owner));
 }
 
 const struct run_entry *plan_owner(const struct run_list *list, const struct plan *plan)
@@ -91,7 +91,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 		return cell_of(CELL_DEGRADED,
 			run->mode == RUN_STOPPING && run_count_started(run) == 0 ? "stopped"
 										 : "unfinished");
-	if (run_entry_stall(entry))
+	if (run_entry_stuck_text(entry))
 		return cell_of(CELL_DEGRADED, "stuck");
 	if (run->mode != RUN_ACTIVE)
 		return cell_of(CELL_BUSY, run_mode_names[run->mode]);

@@ -627,7 +627,7 @@ static struct cause_text run_unfinished(
 			    "--operate}.";
 	else if (run_entry_failure(entry))
 		text.step = "Until you fix that, the run can't pause for a full disk.";
-	else if (run_entry_stall(entry))
+	else if (run_entry_stuck_text(entry))
 		text.step = "Remove what holds its copies back, or cancel the run.";
 	return text;
 }

@@ -72,7 +72,7 @@ const char *run_wait_text(const struct run_entry *entry, struct own_moves own, s
 
 	if (lacks_driver && entry->run->by_state[PART_WAITING] > 0)
 		return entry->held == HELD_BY_NONE ? "waits for you" : "blocked: see WHY";
-	if (run_entry_stall(entry))
+	if (run_entry_stuck_text(entry))
 		return "stuck: see WHY";
 	for (size_t i = 0; i < own.n; i++)
 		if (own.v[i]->phase == MOVE_COPYING)

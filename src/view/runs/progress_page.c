@@ -160,8 +160,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 		page_text(pg, "WHY", alarm.detail, CELL_DEGRADED);
 	else if (status && shows_blocker(run, status))
 		page_text(pg, "WHY", status->blocker, CELL_DEGRADED);
-	if (run_entry_stall(entry) && !str_same(status->stall, status->blocker))
-		page_text(pg, "WHY", status->stall, CELL_DEGRADED);
+	if (run_entry_stuck_text(entry) && !pr->stuck && !str_same(status->stuck, status->blocker))
+		page_text(pg, "WHY", status->stuck, CELL_DEGRADED);
 	if (!status && entry->held == HELD_BY_OTHER && !is_paused)
 		page_text(pg, "WHY", run_noted_blocker(run), CELL_DEGRADED);
 	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)

@@ -286,10 +286,10 @@ static void check_stall(struct process *pr)
 {
 	const struct driver_status *status = pr->driver ? driver_status(pr->driver) : NULL;
 
-	if (!status || !status->stall)
+	if (!status || !status->stuck)
 		return;
 	if (!may_be_stuck(pr))
-		fail(pr->w, "stall: run %d reports: %s", pr->number, status->stall);
+		fail(pr->w, "stall: run %d reports: %s", pr->number, status->stuck);
 	if (!pr->stuck_at)
 		pr->stuck_at = pr->w->now;
 	if (!pr->alarm_at && status->is_long_stuck)

@@ -152,7 +152,7 @@ static int number_of(const char *text, int64_t low, int64_t high)
 
 int main(int argc, char **argv)
 {
-	enum { MOST = INT32_MAX / MOMENTS, PARTS = 3 };
+	enum { MOST = INT32_MAX / MOMENTS, THIRDS = 3 };
 
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	is_polled = argc > 1 && str_same(argv[1], "polled");
@@ -161,7 +161,7 @@ int main(int argc, char **argv)
 	if (argc == 3 && str_same(argv[1], "scenarios"))
 		return !run_scenarios(number_of(argv[2], 1, MOST), 1, 1);
 	if (argc == 3 && str_same(argv[1], "part"))
-		return !run_scenarios(1, number_of(argv[2], 1, PARTS), PARTS);
+		return !run_scenarios(1, number_of(argv[2], 1, THIRDS), THIRDS);
 	if (argc == 4 && str_same(argv[1], "scenario"))
 		return !run_variant(number_of(argv[2], 1, (int64_t)n_scenarios),
 			number_of(argv[3], 0, MOST), true, NULL);

@@ -243,10 +243,11 @@ struct pacing {
 };
 
 /* Whether the run's copies grow. */
-struct stall_watch {
+struct stuck_watch {
 	uint64_t sum; /* of their sizes, at the last review */
 	mono_ms reviewed_at, idle_from;
 	struct strbuf text; /* empty: they aren't stuck */
+	bool is_long;
 };
 
 struct driver {
@@ -299,7 +300,7 @@ struct driver {
 	struct broker_defaults *defaults; /* of this step; NULL: not needed so far */
 	struct lag_limit lag_limit;
 	struct pacing pacing;
-	struct stall_watch stall;
+	struct stuck_watch stuck;
 	bool is_leaving;
 	struct measured_copy *copies;
 	size_t n_copies, cap_copies;
@@ -548,8 +549,10 @@ const char *pace_gate(struct driver *dr);
 /* The operator has resumed the run despite that. */
 void pace_override(struct driver *dr);
 
-/* stall.c. Sets status.stall and status.is_long_stuck, at the end of a step. */
-void stall_step(struct driver *dr);
+/* stuck.c. Sets status.stuck and status.is_long_stuck, at the end of a step. */
+void stuck_step(struct driver *dr);
+/* Clears both, while the driver can't see the copies. */
+void stuck_forget(struct driver *dr);
 
 /* watch.c. Call it at least once a second, also while the data is stale. */
 void watch_cluster(struct driver *dr);

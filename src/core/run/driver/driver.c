@@ -23,7 +23,7 @@ struct driver *driver_new(struct run *run)
 	strbuf_init(&dr->noted);
 	strbuf_init(&dr->gate);
 	strbuf_init(&dr->failure);
-	strbuf_init(&dr->stall.text);
+	strbuf_init(&dr->stuck.text);
 	backlog_init(&dr->backlog, run);
 	pace_begin(dr, 0);
 	if (run_noted_blocker(run))
@@ -58,7 +58,7 @@ void driver_free(struct driver **pp)
 	strbuf_fini(&dr->noted);
 	strbuf_fini(&dr->gate);
 	strbuf_fini(&dr->failure);
-	strbuf_fini(&dr->stall.text);
+	strbuf_fini(&dr->stuck.text);
 	arena_free(&dr->scratch);
 	mem_free(pp);
 }
@@ -375,7 +375,7 @@ static void report(struct driver *dr, bool is_sending)
 		drive_block(dr, dr->failure.s);
 	if (dr->late_broker != BROKER_NONE && dr->run->by_state[PART_COPYING] == 0)
 		drive_block(dr, drive_text(dr, THROTTLE_NOT_APPLIED, dr->late_broker));
-	stall_step(dr);
+	stuck_step(dr);
 	if (dr->run->is_closed)
 		dr->status.blocker = NULL;
 	note_blocker(dr);
@@ -432,6 +432,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	const char *halted = why_halted(dr);
 
 	if (halted) {
+		stuck_forget(dr);
 		drive_block(dr, halted);
 		if (dr->began_at.ms)
 			note_blocker(dr);

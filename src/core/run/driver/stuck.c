@@ -130,7 +130,7 @@ static uint64_t sum_sizes(const struct cluster *cl, const struct copy_survey *su
 /* Returns for how long the brokers' reports show no growth. */
 static dur_ms idle_time(struct driver *dr, const struct copy_survey *survey)
 {
-	struct stall_watch *watch = &dr->stall;
+	struct stuck_watch *watch = &dr->stuck;
 	uint64_t sum = sum_sizes(dr->cl, survey) + dr->run->by_state[PART_DONE];
 	bool should_grow = survey->reported_at.ms && !survey->has_fault;
 	bool was_watched = !drive_is_past(dr, watch->reviewed_at, UNWATCHED_MS);
@@ -153,28 +153,34 @@ static void review(struct driver *dr)
 		add_task(dr, &survey, dr->tasks[i]);
 	dur_ms idle = idle_time(dr, &survey);
 
-	dr->status.is_long_stuck = idle >= ALARM_MS;
-	strbuf_clear(&dr->stall.text);
+	dr->stuck.is_long = idle >= ALARM_MS;
+	strbuf_clear(&dr->stuck.text);
 	if (idle >= STUCK_MS)
-		strbuf_printf(&dr->stall.text,
+		strbuf_printf(&dr->stuck.text,
 			"No copy has grown for over %s. For example, %s. To find the cause, use "
 			"kafops moves " MOVE_SAMPLE_OPTION ".",
-			dr->status.is_long_stuck ? "5 minutes" : "a minute", survey.example);
+			dr->stuck.is_long ? "5 minutes" : "a minute", survey.example);
 	ids_fini(&survey.senders);
 	ids_fini(&survey.receivers);
 	ids_fini(&survey.dir_movers);
 }
 
-void stall_step(struct driver *dr)
+void stuck_forget(struct driver *dr)
+{
+	dr->status.stuck = NULL;
+	dr->status.is_long_stuck = false;
+}
+
+void stuck_step(struct driver *dr)
 {
 	if (dr->run->mode == RUN_PAUSED || dr->run->by_state[PART_COPYING] == 0) {
-		dr->stall.reviewed_at.ms = 0;
-		dr->status.stall = NULL;
-		dr->status.is_long_stuck = false;
+		dr->stuck.reviewed_at.ms = 0;
+		stuck_forget(dr);
 		return;
 	}
-	if (drive_is_past(dr, dr->stall.reviewed_at, REVIEW_MS))
+	if (drive_is_past(dr, dr->stuck.reviewed_at, REVIEW_MS))
 		review(dr);
-	dr->status.stall = dr->stall.text.len > 0 ? dr->stall.text.s : NULL;
-	drive_block(dr, dr->status.stall);
+	dr->status.stuck = dr->stuck.text.len > 0 ? dr->stuck.text.s : NULL;
+	dr->status.is_long_stuck = dr->stuck.is_long;
+	drive_block(dr, dr->status.stuck);
 }
