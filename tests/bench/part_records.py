@@ -4,10 +4,12 @@
 import json
 import subprocess
 from concurrent import futures
+from datetime import datetime
+from pathlib import Path
 
 from cluster import PLAN, SANDBOX
 from part_kraft import TOPICS, start_cluster
-from turns import PROGRAMS, command_ms, figure, take_turns
+from turns import PROGRAMS, command_ms, figure, fresh_state, take_turns
 from verdict import OURS, TIME, Peer
 
 PARTITIONS = 25  # of each topic
@@ -27,6 +29,13 @@ def fill(address):
         list(pool.map(fill_topic, TOPICS))
 
 
+def requests_ms(env: dict[str, str]) -> float:
+    """From the intent in the journal until the last leader's answer."""
+    lines = Path(env["XDG_STATE_HOME"], "kafops/journal").read_text().splitlines()
+    times = [datetime.fromisoformat(json.loads(line)["at"]) for line in lines]
+    return (max(times) - min(times)).total_seconds() * 1000
+
+
 def figures():
     """bench.sh stops the cluster."""
     address = f"127.0.0.1:{start_cluster()['BROKER1_PORT']}"
@@ -40,13 +49,20 @@ def figures():
                "--expect-cluster", json.loads(status.stdout)["cluster_id"]]
     tool = [SANDBOX, "kafka", "--stock", "delete-records", "--offset-json-file", PLAN, *source]
 
+    waits = []
+
     def empty_ms(args, text):
         fill(address)
-        return command_ms(args, text, len(entries))
+        env = fresh_state()
+        took = command_ms(args, text, len(entries), env)
+        if args is not tool:
+            waits.append(requests_ms(env))
+        return took
 
     samples = take_turns(5, lambda args: empty_ms(args, "deleted"), {OURS: ours + consent},
                          {TOOL.name: lambda: empty_ms(tool, "low_watermark")})
     yield figure("`delete-records`, 2,000 partitions", TIME, samples, TOOL)
+    yield figure("Its wait for the leaders' answers", TIME, samples | {OURS: waits}, TOOL)
     fill(address)
     samples = take_turns(5, lambda args: command_ms(args, "would-delete", len(entries)), {OURS: ours})
     yield figure("Its check alone", TIME, samples)

@@ -56,9 +56,9 @@ def figure(name, kind, samples, peer=None):
     return judge(name, kind, samples, peer)
 
 
-def command_ms(args, text, count):
+def command_ms(args, text, count, env=None):
     """The command must succeed, and print `text` at least `count` times."""
-    env = fresh_state()
+    env = env or fresh_state()
     with tempfile.TemporaryFile("w+") as output:
         begun = now_ms()
         done = subprocess.run(words(args), env=env, stdout=output, stderr=subprocess.PIPE, text=True)
