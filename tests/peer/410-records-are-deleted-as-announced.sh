@@ -46,8 +46,9 @@ is '... and a second --partition' "$(preview . --topic t --all --partition 0 --p
 is 'so are two targets' "$(preview . --topic t --all --to-offset 3 | cut -c1)" 2
 is 'a wrong count is refused' "$(preview .action --topic t --all --operate --execute --expect-count 2 | cut -c1)" 3
 
-is 'each leader deletes its records' "$(execute .action --topic t --all) $(changes)" \
-    '0 ["deleted","deleted"] start t-0=100; start t-1=100'
+is 'each leader deletes its records' \
+    "$(execute .action --topic t --all) $(requests 'change start t-0=100') $(requests 'change start t-1=100')" \
+    '0 ["deleted","deleted"] 1 1'
 alone delete-records "${profile[@]}" --topic t --all --operate --execute --expect-count 1 >"$scratch/answer.log" 2>&1
 is 'the same command then has nothing to do' "$? $(requests delete-records)" '0 2'
 fresh
