@@ -330,9 +330,21 @@ static const char *next_leader_doubt(const struct whatif_doubt *doubt, struct ar
 		doubt->node, doubt->topic);
 }
 
+static const char again[] = "Try again in a moment.";
+
+static struct doubt_text pending_text(const struct whatif_doubt *doubt, struct arena *ar)
+{
+	if (doubt->why)
+		return doubt_printf(ar,
+			"If that lasts, a broker has old metadata. Check the controller's log.",
+			"Broker %d disagrees with the other brokers", doubt->node);
+	if (doubt->node != BROKER_NONE)
+		return doubt_printf(ar, again, "Broker %d hasn't answered yet", doubt->node);
+	return (struct doubt_text){ "kafops is waiting for newer data", again };
+}
+
 static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct arena *ar)
 {
-	static const char again[] = "Try again in a moment.";
 	const char *rights = doubt->is_lasting ? "Check the rights of this login." : again;
 	int32_t node = doubt->node;
 
@@ -400,20 +412,10 @@ static struct doubt_text doubt_text(const struct whatif_doubt *doubt, struct are
 	case STOP_NO_OFFSETS:
 		return (struct doubt_text){ next_leader_doubt(doubt, ar), rights };
 	case STOP_PENDING:
-		if (doubt->why)
-			return doubt_printf(ar,
-				"If that lasts, a broker has old metadata. The controller's log "
-				"shows "
-				"which broker it can't update.",
-				"Broker %d disagrees with the other brokers", node);
-		break;
 	case STOP_NO_DOUBT:
 		break;
 	}
-	return (struct doubt_text){ node == BROKER_NONE
-			? "kafops is waiting for newer data"
-			: arena_printf(ar, "Broker %d hasn't answered yet", node),
-		again };
+	return pending_text(doubt, ar);
 }
 
 static void put_doubt(struct strbuf *sb, const struct whatif_doubt *doubt, struct arena *ar)
