@@ -197,7 +197,6 @@ include tests/peer/local.mk
 include tests/sim/local.mk
 include tests/tools/local.mk
 include tests/unit/local.mk
-include tests/long.mk
 
 if HAVE_CMOCKA
 test-programs: all-am $(test_programs)

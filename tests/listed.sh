@@ -43,6 +43,8 @@ is 'tests/suites lists every test' "$(unlisted)" ''
 is 'scripts/check runs every suite' "$(grep -o '^[a-z][^ ]*' suites | sort -u | while read -r suite; do
     grep -qw -- "$suite" ../scripts/check || echo "$suite"
 done)" ''
+is 'each long suite has its script' "$(awk -F ' *[|] *' '!/^#/ { sub(/ .*/, "", $2); print $2 }' long/suites |
+    while read -r script; do [ -f "long/$script" ] || echo "$script"; done)" ''
 is 'every codec has a fuzz target' "$(unfuzzed)" ''
 is 'the local.mk of each layer lists its files, sorted' "$(misplaced)" ''
 done_testing

@@ -29,7 +29,7 @@ compare()
         echo "The release is commit $commit."
         program=$(program_of "$commit") || bail_out "can't build $commit"
     fi
-    AGAINST_PROGRAM=$program TMPDIR=$scratch PYTHONPATH=$top_srcdir/tests/plans python3 -B "$here/main.py" "$1"
+    AGAINST_PROGRAM=$program TMPDIR=$scratch PYTHONPATH=$top_srcdir/tests/long/plans python3 -B "$here/main.py" "$1"
 }
 
 run_part()

@@ -7,5 +7,5 @@
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
 
-PYTHONPATH=$top_srcdir/tests/plans \
+PYTHONPATH=$top_srcdir/tests/long/plans \
     python3 -B "$top_srcdir/tests/bench/drains.py" "${@:?one, all, or the names of cases}"

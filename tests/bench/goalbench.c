@@ -254,7 +254,7 @@ static struct result judge(struct trial *tr, const struct plan *plan)
 	return oracle_result(tr, tr->after);
 }
 
-/* Racks can make the fair shares unequal. tests/plans/even judges those plans. */
+/* Racks can make the fair shares unequal. tests/long/plans/even judges those plans. */
 static bool has_known_price(const struct trial *tr, struct result best)
 {
 	return !balances(tr) || (tr->n_racks == 0 && best.miss == 0);

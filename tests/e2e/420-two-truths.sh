@@ -11,8 +11,8 @@ version=${1:-2.8.2}
 # shellcheck source=told.sh
 . "$(dirname "$0")/told.sh"
 
-truthreplay=${top_builddir:?}/tests/tools/truthreplay
-[ -x "$truthreplay" ] || bail_out "tests/tools/truthreplay isn't built"
+replay=${top_builddir:?}/tests/tools/replay
+[ -x "$replay" ] || bail_out "tests/tools/replay isn't built"
 
 # ---- how they are made and mended ----
 
@@ -200,7 +200,7 @@ throttle="throttle without a move: left, $throttled"
 console_start KAFOPS_VIEW=overview replay --speed 100 "$scratch/longer"
 ok 'a throttle left behind is told' expect_truths "$throttle"
 ok 'and what mends it' opens 'If no move is about to start' 'kafka-configs --bootstrap-server '
-"$truthreplay" "$scratch/mended" >"$scratch/lists" 2>&1
+"$replay" problems "$scratch/mended" >"$scratch/lists" 2>&1
 is 'after each event of the recording the list was one of those' "$(grep '^[P-]' "$scratch/lists" | sed -E 's/^[^ ]+ //; s/ \| .*//' | LC_ALL=C sort -u)" \
     "$(printf '%s\n' 'reassignment node without a list: /admin/reassign_partitions' 'reassignment node with quoted broker ids: /admin/reassign_partitions' \
         'topic node with quoted broker ids: qu' 'repeated controller elections: /controller_epoch' "$offline" "${all[@]}" "$throttle" | LC_ALL=C sort -u)"

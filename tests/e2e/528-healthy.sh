@@ -11,8 +11,8 @@
 version=${1:-2.8.2} seconds=${2:-120}
 
 command -v jq >/dev/null || skip_all "jq is not installed"
-truthreplay=${top_builddir:?}/tests/tools/truthreplay
-[ -x "$truthreplay" ] || bail_out "tests/tools/truthreplay isn't built"
+replay=${top_builddir:?}/tests/tools/replay
+[ -x "$replay" ] || bail_out "tests/tools/replay isn't built"
 COLUMNS=160 LINES=50
 console_env+=(KAFOPS_VIEW=overview)
 rounds=0 moves=0 shrinks=0
@@ -73,7 +73,7 @@ work()
 # is_told_nothing TRACE: the verdict in $scratch/lists.
 is_told_nothing()
 {
-    "$truthreplay" "$1" >"$scratch/lists" 2>&1 && return
+    "$replay" problems "$1" >"$scratch/lists" 2>&1 && return
     diag <"$scratch/lists"
     [ -z "${KEEP_TRACE:-}" ] || cp "$1" "$KEEP_TRACE"
     return 1

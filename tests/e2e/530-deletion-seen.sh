@@ -8,8 +8,8 @@
 . "$(dirname "$0")/../lib/harness.sh"
 version=${1:-2.8.2}
 
-watchreplay=${top_builddir:?}/tests/tools/watchreplay
-[ -x "$watchreplay" ] || bail_out "tests/tools/watchreplay isn't built"
+replay=${top_builddir:?}/tests/tools/replay
+[ -x "$replay" ] || bail_out "tests/tools/replay isn't built"
 COLUMNS=120
 
 kafka_up "$version" 3 "${long_sessions[@]}"
@@ -21,7 +21,7 @@ sandbox fill t 200000 >/dev/null
 remembered() { [ "$(cat "$memory"/*.json 2>/dev/null | grep -Eo -- "$2" | wc -l)" = "$1" ]; }
 answered() { [ "$(grep -c '"api":35' "$1")" -ge "$2" ]; }
 forgotten() { ! compgen -G "$memory/*.json" >/dev/null; }
-seen() { "$watchreplay" "$@" >"$scratch/seen" && diag <"$scratch/seen"; }
+seen() { "$replay" histories "$@" >"$scratch/seen" && diag <"$scratch/seen"; }
 has() { grep -Eq -- "$1" "$scratch/seen"; }
 is_registered() { sandbox zk-get "/brokers/ids/$1" >/dev/null 2>&1; }
 is_not_registered() { ! is_registered "$1"; }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What a fuzz program is: targets, of which one is run. Under libFuzzer
- * (tests/fuzz/fuzz.sh, fuzz.c) that is the one named by FUZZ_TARGET;
+ * (tests/long/fuzz.sh, fuzz.c) that is the one named by FUZZ_TARGET;
  * tests/fuzz/replay.c runs all, in `make check`.
  *
  * A target may have several ways to take bytes: a decoder has its versions, a

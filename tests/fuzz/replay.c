@@ -8,7 +8,7 @@
  * the second line is read, as hex digits (tests/wire/vectors).
  * A mutation that aborts is found again by its seed and number: both stand on
  * standard error before the abort. The environment variable SEED sets another seed.
- * For tests/fuzz/fuzz.sh:
+ * For tests/long/fuzz.sh:
  *   replay --targets               their names, one a line
  *   replay --seeds TARGET INTO     writes the same files as inputs of the target, each way one
  *   replay --input TARGET FILE     runs one input, as libFuzzer keeps them

@@ -9,12 +9,12 @@
 # If one of the VARIABLEs is set, or the suite skips a check, the run is partial. Its file is
 # then NAME-partial.txt. An interrupted run writes no file.
 #
-# From outside: RESULT_COMMAND (what the user typed; default: make NAME).
+# From outside: RESULT_COMMAND (what the user typed; default: make NAME), and RESULT_IS_PARTIAL.
 
 set -u
 top=$(cd "$(dirname "$0")/../.." && pwd)
 export RESULT_NAME=$1
-command=${RESULT_COMMAND:-make $1} is_partial=
+command=${RESULT_COMMAND:-make $1} is_partial=${RESULT_IS_PARTIAL:-}
 for variable in $2; do
     [ -z "${!variable:-}" ] || command+=" $variable=$(printf %q "${!variable}")" is_partial=yes
 done

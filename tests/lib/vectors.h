@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the tables of tests/vectors. For tests that include cmocka.h first. */
+/* Reads the tables of tests/unit/vectors. For tests that include cmocka.h first. */
 #ifndef TESTS_LIB_VECTORS_H
 #define TESTS_LIB_VECTORS_H
 
@@ -71,7 +71,7 @@ static inline size_t vectors_each(const char *name, void (*each)(const struct ve
 	unsigned line = 0;
 	FILE *f;
 
-	snprintf(path, sizeof(path), "%s/tests/vectors/%s", top ? top : ".", name);
+	snprintf(path, sizeof(path), "%s/tests/unit/vectors/%s", top ? top : ".", name);
 	f = fopen(path, "r");
 	if (!f)
 		fail_msg("no table %s", path);

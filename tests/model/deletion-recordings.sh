@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Replays the deletion scenarios of tests/e2e/truth-scenarios.sh as they were recorded on real
+# Replays the deletion scenarios of tests/long/deletions/truth-scenarios.sh as they were recorded on real
 # brokers, on the recording's own clock. Each folder in deletions/ is one run of truth.sh:
 #
 #   trace.gz        what ZooKeeper and the brokers sent to a console
@@ -14,12 +14,12 @@
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
-# shellcheck source=../e2e/truth-scenarios.sh
-. "$top_srcdir/tests/e2e/truth-scenarios.sh"
+# shellcheck source=../long/deletions/truth-scenarios.sh
+. "$top_srcdir/tests/long/deletions/truth-scenarios.sh"
 
 command -v jq >/dev/null || skip_all 'jq is not installed'
 recordings=$top_srcdir/tests/model/deletions
-definitions=$(<"$top_srcdir/tests/e2e/truth.jq")
+definitions=$(<"$top_srcdir/tests/long/deletions/truth.jq")
 mapfile -t versions < <(printf '%s\n' "${!truth_share[@]}" | sort)
 
 # replay FOLDER: writes today's lines of `kafops deletions --watch`, and the judge's verdicts.
@@ -27,12 +27,12 @@ replay()
 {
     gzip -dc "$1/trace.gz" >"$scratch/trace" &&
         gzip -dc "$1/states.log.gz" >"$scratch/states" &&
-        "$top_builddir/tests/tools/deletionreplay" --json "$scratch/trace" >"$scratch/lines" &&
+        "$top_builddir/tests/tools/replay" json "$scratch/trace" >"$scratch/lines" &&
         jq -r "$definitions claims" "$scratch/lines" >"$scratch/claims" || return
     # A claim that never ends lasts until the recording does.
     jq -rs '(.[0].started_at[:19] + "Z" | fromdate) + (last.t / 1000 | floor) | todate |
         "\(.[:19]).000Z\t-\t0\tend"' "$scratch/trace" >>"$scratch/claims" &&
-        awk -v window="$truth_window" -f "$top_srcdir/tests/e2e/truth-compare.awk" \
+        awk -v window="$truth_window" -f "$top_srcdir/tests/long/deletions/truth-compare.awk" \
             "$scratch/states" "$scratch/claims" >"$scratch/compared"
 }
 
@@ -66,7 +66,7 @@ agrees()
 
 for version in "${versions[@]}"; do
     if [ "${1:-}" = --record ] && [ "${2:-$version}" = "$version" ]; then
-        TRUTH_SCENARIOS='' TRUTH_RECORD=$recordings bash "$top_srcdir/tests/e2e/truth.sh" "$version" | diag
+        LONG_PART='' TRUTH_RECORD=$recordings bash "$top_srcdir/tests/long/deletions/truth.sh" "$version" | diag
         [ "${PIPESTATUS[0]}" = 0 ] || bail_out "the scenarios failed on Kafka $version"
     fi
     replay "$recordings/$version" || bail_out "can't replay the recording of Kafka $version"

@@ -3,14 +3,14 @@
 #
 # What is told of deletions on real brokers (Kafka 2.8.2), by the recordings of tests/model/traces.sh.
 set -u
-replay=${top_builddir:?}/tests/tools/deletionreplay
+replay=${top_builddir:?}/tests/tools/replay
 traces=${top_srcdir:?}/tests/model/traces
 n=0 failed=0
 
 # claim WHAT TRACE SECONDS|- PATTERN [COUNT]: so many lines (1) of what was told then (-: at any time) are like it.
 claim()
 {
-    local found args=("$traces/$2")
+    local found args=(deletions "$traces/$2")
     [ "$3" = - ] || args+=("$3")
     found=$("$replay" "${args[@]}" | grep -Ec -- "$4")
     [ "$3" != - ] || [ "$found" -eq 0 ] || found=1

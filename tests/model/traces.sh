@@ -5,7 +5,7 @@
 #   dead-broker-2.8.2.trace   t, 2 partitions x 3: broker 1 killed, topic deleted, controller moved, broker 1 started
 #   bad-dir-2.8.2.trace       u, 4 x 3: a log dir of broker 1 fails, the topic is deleted, the dir is mended and the broker restarted
 set -u
-replay=${top_builddir:?}/tests/tools/watchreplay
+replay=${top_builddir:?}/tests/tools/replay
 traces=${top_srcdir:?}/tests/model/traces
 n=0 failed=0
 
@@ -13,14 +13,14 @@ n=0 failed=0
 claim()
 {
     local found
-    found=$("$replay" "$traces/$2" "$3" | grep -Ec -- "$4")
+    found=$("$replay" histories "$traces/$2" "$3" | grep -Ec -- "$4")
     n=$((n + 1))
     if [ "$found" = "${5:-1}" ]; then
         printf 'ok %d - %s\n' "$n" "$1"
     else
         failed=1
         printf 'not ok %d - %s\n' "$n" "$1"
-        "$replay" "$traces/$2" "$3" | sed 's/^/# /'
+        "$replay" histories "$traces/$2" "$3" | sed 's/^/# /'
     fi
 }
 

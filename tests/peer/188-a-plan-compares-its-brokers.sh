@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The checks of plans and elections compare the brokers' defaults. tests/records shows the losses on real brokers.
+# The checks of plans and elections compare the brokers' defaults. tests/long/records shows the losses on real brokers.
 
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"

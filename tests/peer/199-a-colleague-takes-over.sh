@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Orders for a driver that can't act. tests/takeovers has more faults, in any order.
+# Orders for a driver that can't act. tests/long/takeovers has more faults, in any order.
 
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"

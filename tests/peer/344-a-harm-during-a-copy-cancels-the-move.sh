@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# A target's settings change while a run copies to it. tests/records shows the loss on real brokers.
+# A target's settings change while a run copies to it. tests/long/records shows the loss on real brokers.
 
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A controller that takes its time: one broker on 127.0.0.1 beside a real ZooKeeper, which answers what kafops asks and does what
- * DeleteTopics asks for, as slowly as it is told. For the test that kills kafops (tests/e2e/kill.sh).
+ * DeleteTopics asks for, as slowly as it is told. For the test that kills kafops (tests/long/kill/kill.sh).
  *
  *   controller CONNECT LOG
  *   controller --look CONNECT      is none: only looks at a cluster (journal, state)

@@ -2,18 +2,14 @@
 # Small programs that the test scripts call.
 test_programs += \
 	tests/tools/change \
-	tests/tools/deletionreplay \
 	tests/tools/fakeserver \
 	tests/tools/killat \
 	tests/tools/kprobe \
 	tests/tools/kwatch \
+	tests/tools/replay \
 	tests/tools/storeprint \
-	tests/tools/truthprint \
-	tests/tools/truthreplay \
-	tests/tools/watchreplay \
 	tests/tools/zkstat
-tests_tools_deletionreplay_LDADD = $(kafops_LDADD)
-tests_tools_truthprint_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
+tests_tools_replay_LDADD = $(kafops_LDADD)
 tests_tools_zkstat_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
 
 # Libraries for LD_PRELOAD, so without the sanitizers.

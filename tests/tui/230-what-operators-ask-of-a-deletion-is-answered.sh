@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 # What operators ask when a deletion behaves strangely, each answered by the screen itself. The recordings are of real brokers (Kafka 2.8.2, three of
-# them): made by TRUTH_RECORD=FOLDER of tests/e2e/truth.sh, whose scenarios they are named after, and those of tests/model/traces.
+# them): made by TRUTH_RECORD=FOLDER of tests/long/deletions/truth.sh, whose scenarios they are named after, and those of tests/model/traces.
 . "$(dirname "$0")/lib.sh"
 
 # at TRACE SECONDS [KEY...]: the deletions of the recording at that moment.

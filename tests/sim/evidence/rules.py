@@ -15,7 +15,7 @@ from removals import REMOVALS
 
 TOP = Path(sys.argv[1])
 SIMMAIN = "tests/sim/simmain"
-SEARCH = int(os.environ.get("RULES_SEARCH", 0))
+SEARCH = int(os.environ.get("LONG_COUNT", 0))
 
 
 def read_tests():

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How evenly the goals spread replicas and leaders. tests/plans/even has large clusters. */
+/* How evenly the goals spread replicas and leaders. tests/long/plans/even has large clusters. */
 #include "goal_world.h"
 #include "src/core/goals/context.h"
 #include "tests/lib/unit.h"

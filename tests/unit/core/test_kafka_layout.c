@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tests Kafka's layout with fixed vectors. tests/plans compares it with Kafka's tool. */
+/* Tests Kafka's layout with fixed vectors. tests/long/plans compares it with Kafka's tool. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

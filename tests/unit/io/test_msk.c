@@ -72,7 +72,7 @@ static void the_token_is_that_of_awss_signer(void **state)
 	char path[1024], *rest;
 	int n = 0;
 
-	str_printf(path, sizeof(path), "%s/tests/vectors/msk.tsv", top ? top : ".");
+	str_printf(path, sizeof(path), "%s/tests/unit/vectors/msk.tsv", top ? top : ".");
 	assert_true(slurp_file(path, 100000, &file, NULL, NULL));
 	for (rest = strchr(file.bytes, '\n') + 1; *rest; n++)
 		check_vector(strsep(&rest, "\n"));
