@@ -81,9 +81,22 @@ ok "a colleague's cancel counts the moves that have ended" warns '2 cancelled, 0
 
 # ---- a balance ----
 
-fresh '{ends_moves: true, brokers: {"5": {}}, topics: {
-    __share_group_state: {partitions: ([range(48) | {"\(.)": {replicas: [[1, 2], [2, 3], [3, 1]][. % 3], size: 10}}] | add)},
-    t: {partitions: ([range(48) | {"\(.)": {replicas: [[1, 2], [2, 3], [3, 1]][. % 3], size: 1000000}}] | add)}}}'
+fresh '{ends_moves: true, brokers: {"4": {up: true}, "5": {}}, topics: ([
+    {__share_group_state: {partitions: ([range(15) |
+        {"\(.)": {replicas: [[1, 2, 3], [2, 3, 4], [3, 4, 1], [4, 1, 2]][. % 4], size: 0}}] | add)}},
+    (range(400) | {"t\(.)": {partitions: {"0": {replicas: [[1, 2], [2, 3], [3, 4], [4, 1]][. % 4], size: 1000000}}}})] | add)}'
 is 'a new broker gets its share of the share coordinators' \
-    "$(answer_of '[.items[] | select(.topic == "__share_group_state" and .target_replicas[0] == 5)] | length >= 10' plan --add 5)" '0 true'
+    "$(answer_of '[.items[] | select(.topic == "__share_group_state" and .target_replicas[0] == 5)] | length' plan --add 5)" '0 3'
+
+# Bytes and replicas are even, but only broker 1 has the topics with one replica.
+fresh '{brokers: {"5": null}, topics: ([
+    (range(27) | {"s\(.)": {partitions: {"0": {replicas: [1]}}}}),
+    (range(30) | {"t\(.)": {partitions: {"0": {replicas: [[2, 3, 4], [3, 4, 2], [4, 2, 3]][. % 3]}}}}),
+    {solo: {partitions: ([range(3) | {"\(.)": {replicas: [1]}}] | add)}}] | add | .[].partitions[].size = 1000000)}'
+say plan --rebalance
+advice=$(xargs -d '\n' <answer.log | tr -s ' ' | grep -oP 'To even it out, \Kplan .*?(?= afterwards)')
+is 'a balance names the lopsided topic, with its plan' "$advice" 'plan --rebalance --topic solo'
+# shellcheck disable=SC2086  # several words
+is '... which moves leaders off the busy broker' \
+    "$(answer_of '[.items[] | select(.target_replicas[0] != 1)] | length' $advice)" '0 2'
 done_testing
