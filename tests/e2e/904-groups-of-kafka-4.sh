@@ -62,7 +62,10 @@ a_drain()
     WAIT=240 poll watch_states
     wait $run
     is 'the drain ends' $? 0
-    is '... and each group has kept its state' "$(sort -u seen)" "$(true_states)"
+    # While a coordinator answers late, a row shows its age instead of a state.
+    is '... and each group has kept its state' "$(grep -vE '=[0-9]+s$' seen | sort -u)" "$(true_states)"
+    is '... and shown it in most looks' "$(awk -F = '{ old[$1] += $2 ~ /^[0-9]+s$/ ? 1 : -1 }
+        END { for (name in old) if (old[name] >= 0) print name }' seen)" ''
     is '... also in the events' "$(items 'select(.event == "group-state-changed").after' events | sort | uniq -c | xargs)" '4 stuck'
 }
 
