@@ -51,9 +51,11 @@ def date_figures():
         samples = take_turns(5, lambda program: dates_ms(program, brokers.source), {OURS: PROGRAMS[OURS]})
     all_dates = pick(samples, "all")
     wait = {"a wait for all dates": all_dates[OURS]}
-    yield figure("Dates of 5,000 topics", TIME, all_dates)
-    yield figure("Dates of the visible rows", TIME, pick(samples, "shown") | wait, Peer(*wait, limit=0.5))
-    yield figure("Slowest key while dates arrive", DELAY, pick(samples, "key") | wait, Peer(*wait, limit=0.1))
+    yield figure("Newest record of each topic", TIME, all_dates)
+    yield figure("Newest record of the visible topics", TIME, pick(samples, "shown") | wait,
+                 Peer(*wait, limit=0.5))
+    yield figure("Slowest key during that search", DELAY, pick(samples, "key") | wait,
+                 Peer(*wait, limit=0.1))
 
 
 def figures():
