@@ -11,7 +11,7 @@ unlisted()
 {
     local file
     for file in {e2e,tui}/[0-9]*.sh ./*.sh sim/*.sh sim/runs/*.sh install/*.sh bench/*-test.sh unit/*/test_*.c fuzz/fuzz_*.c; do
-        [ "$file" != install/fresh.sh ] || continue # a long suite
+        [ "$file" != install/fresh.sh ] || continue # run by hand
         [[ $file != install/@(root|container|tutorial).sh ]] || continue # libraries
         file=${file#./} file=${file/fuzz_/replay_}
         grep -qE "^${file%.*}( |$)" "$scratch/listed" || echo "$file"

@@ -2,12 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Runs the fuzz targets under libFuzzer with the address and undefined behaviour sanitizers.
-#   --part        their names, all without it (tests/fuzz/replay_* --targets prints them)
-#   --count       inputs each (10,000,000)
-#   FUZZ_JOBS     how many targets at a time (1)
-# Builds below the current folder in fuzz/, keeps the corpora that grew in fuzz/corpus. What goes to standard
-# output is what the result file keeps: a line a target, with its inputs and seconds. The first input that fails
-# ends it all with status 1; it stays in fuzz/finding-TARGET-*.
+# It builds in build/demo/fuzz, and keeps the grown corpora there. The first input that fails ends the
+# suite, and stays in that folder as finding-TARGET-*.
+#
+# --part takes targets, which `replay_* --targets` of tests/fuzz prints. --count is the number of inputs
+# for each target (default: 10,000,000). From outside: FUZZ_JOBS (targets at a time; default: 1).
 
 set -eu
 top=$(cd "$(dirname "$0")/../.." && pwd)

@@ -11,7 +11,7 @@
 shows() { screen >"$scratch/screen" && cat "$scratch/screen" >>"$scratch/screens" && grep -qF -- "$1" "$scratch/screen"; }
 seen() { grep -ohE -- "$1" "${@:2}" | sort -u; }
 isr() { given "{topics: {t19: {partitions: {\"99\": {isr: $1}}}}}"; }
-invented='UNHEALTHY|AT RISK|[1-9][0-9]* (partitions? )?offline|[Bb]roker [0-9] (is down|was down|doesn.t answer)'
+invented='[1-9][0-9]* (partitions? )?offline|[Bb]roker [0-9] (is down|was down|doesn.t answer)'
 invented+='|no (working )?controller'
 
 for is_kraft in false true; do
@@ -29,21 +29,22 @@ for is_kraft in false true; do
     ok "$mode: a healthy cluster gets HEALTHY" poll shows ' HEALTHY'
     answer ':safe-to-stop 2'
     ok '... and SAFE' poll shows 'SAFE   You can stop broker 2'
-    is '... and no invented fault' "$(seen "$invented" "$scratch/screens")" ''
+    is '... and no invented fault' "$(seen "UNHEALTHY|AT RISK|$invented" "$scratch/screens")" ''
 
     given '{brokers: {"1": {frozen: true}}}'
     isr '[2]'
     ok 'a SAFE on the screen ends if an ISR shrinks behind an old cache' poll shows 'WAIT   '
     keys q
-    : >"$scratch/screens"
+    mv "$scratch/screens" "$scratch/earlier"
     answer ':safe-to-stop 2'
     poll shows 'WAIT   '
-    is '... and the next question gets none' "$(seen 'SAFE   You' "$scratch/screens")" ''
+    is '... and the next question gets no SAFE' "$(seen 'SAFE   You' "$scratch/screens")" ''
 
     isr null
     given '{brokers: {"1": {frozen: false}}}'
     ok 'SAFE returns after the repair' poll shows 'SAFE   You can stop broker 2'
     ok '... and HEALTHY' poll shows ' HEALTHY'
+    is 'line 1 has named no outage meanwhile' "$(seen "^ [A-Z]{2}.*($invented)" "$scratch"/{earlier,screens})" ''
     terminals_stop
     is 'the events have no outage that never happened' \
         "$(answer_of '[.items[] | select(.offline > 0 or (.event | test("^broker-")))]' events)" '0 []'

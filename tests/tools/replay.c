@@ -3,10 +3,10 @@
  * replay SUBJECT TRACE [SECONDS]: plays a recording at full speed on the recording's own clock, and
  * prints what core concludes. It stops after SECONDS. The subjects are:
  *
- *   deletions  each deletion, whenever one changes. With SECONDS, only the last state, with
- * evidence json       the lines of `kafops deletions --watch --json` histories  what the model has
- * seen of each deletion by the end problems   the list of problems, whenever it changes. The exit
- * status is 1 if there was any
+ *   deletions  each deletion when it changes. With SECONDS, its last state and the evidence
+ *   json       the lines of `kafops deletions --watch --json`
+ *   histories  what the model has seen of each deletion by the end
+ *   problems   the list of problems when it changes. If there was any, the exit status is 1
  *
  * The exit status is 2 if there is no answer.
  */
@@ -227,7 +227,7 @@ static int print_result(const struct player *pl)
 	printf("events %zu, seconds %.0f, lists %zu\n", trace_count(pl->trace),
 		seconds(trace_length(pl->trace)), pl->n_lists);
 	if (!cl->zk.loaded_once) {
-		fprintf(stderr, "replay: the recording has no whole reading of ZooKeeper\n");
+		fprintf(stderr, "replay: the recording ends before ZooKeeper was read\n");
 		return 2;
 	}
 	return pl->n_problems > 0;

@@ -23,6 +23,10 @@ ALL = {**scenarios.SCENARIOS, **kraft_scenarios.SCENARIOS}
 SCENARIOS = {**ALL, **rates.SCENARIOS, "hidden-rate": scenarios.hidden_rate}
 GROUPS = {"all": ALL, "rates": rates.SCENARIOS}
 version, names = sys.argv[1], [name for word in sys.argv[2:] for name in GROUPS.get(word, [word])]
+if not set(names) <= SCENARIOS.keys():
+    sys.exit("Bail out! The scenarios are: " + " ".join(SCENARIOS))
+if len({name in rates.SCENARIOS for name in names}) > 1:
+    sys.exit("Bail out! The scenarios of rates.py need other broker settings. Run them separately.")
 # Rates are measured with Kafka's own pause after a throttled fetch.
 options = ("--set", "*:replica.fetch.backoff.ms=1000") if names[0] in rates.SCENARIOS else NETWORK
 print(f"1..{len(names)}")

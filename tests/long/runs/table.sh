@@ -30,7 +30,9 @@ awk -v versions="${versions[*]}" '
         if (!($NF in seen))
             names[seen[$NF] = ++rows] = $NF
         cell[$NF, column] = is_skipped ? "n/a" : $1 == "ok" ? "ok" : "FAILED"
+        n_run += !is_skipped
     }
+    /^Bail out!/ && !($0 in seen) { seen[$0]; notes = notes $0 "\n" }
     /^# [0-9]+\.[0-9]+\.[0-9]+: / { notes = notes substr($0, 3) "\n" }
     /^[0-9]+\.[0-9]+\.[0-9]+ / { notes = notes $0 "\n" }
     END {
@@ -46,7 +48,7 @@ awk -v versions="${versions[*]}" '
             print line
         }
         printf "\n%s", notes
-        exit rows == 0
+        exit n_run == 0
     }' "${files[@]}" || status=1
 printf 'logs: %s\n' "$logs" >&2
 exit "$status"
