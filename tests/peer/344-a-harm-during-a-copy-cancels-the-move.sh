@@ -33,7 +33,8 @@ start()
         >run.json 2>run.log &
     runner=$!
     poll is_copying $(($# - 1))
-    given '{topics: {"*": {partitions: {"0": {epoch: 1}}}}}' # as after Kafka's start
+    # As after Kafka's start. A lower epoch in another topic would look like an old cache.
+    given "{topics: ($(moving) | map({(.): {partitions: {\"0\": {epoch: 1}}}}) | add)}"
 }
 # arrive LEADER REPLICAS SETTINGS: ends each move, and changes broker 2 at the same moment.
 arrive()
