@@ -49,6 +49,10 @@ repaired)
     for seed in 10051159 10052603; do
         ok "history $seed still withdraws SAFE" grep -q 'no answer when healthy' <(failures 1 "$seed")
     done
+    # The causes of these three aren't known. The first two have a busy source on KRaft.
+    ok 'history 14000050 still keeps checking' grep -q 'no answer when healthy' <(failures 1 14000050)
+    ok 'history 14063942 still ends with UNKNOWN' grep -q 'no answer when healthy' <(failures 1 14063942)
+    ok 'history 14073359 still waits after the repair' grep -q 'has none within' <(failures 1 14073359)
     ;;
 esac
 done_testing
