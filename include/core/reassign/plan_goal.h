@@ -119,8 +119,6 @@ bool goal_parse(
 /* Refuses a limit that doesn't fit the goal or contradicts it. */
 bool goal_set_limit(struct goal *goal, enum goal_limit limit, const char *arg, struct err *err);
 
-/* The argument and the limits, as goal_parse reads them: "8 --to 11,12". */
-const char *goal_argument(const struct goal *goal, struct arena *ar);
 /*
  * Appends a name for a plan or a run, of at most `max` letters, digits and dashes:
  * "free 3:/srv/kafka/d2=all" becomes "free-3-kafka-d2". `text` may be any text, or NULL.

@@ -41,8 +41,6 @@ const char *config_key_near(const char *name);
 /* The name of a setting that has a meaning here: Kafka's, where Kafka has one. */
 const char *config_setting_name(enum setting setting);
 
-/* The i-th row, NULL behind the last. */
-const struct config_key *config_key_at(unsigned i);
 /* "listener.name.internal.ssl.key.password" is ssl.key.password of one listener. */
 const char *config_key_without_listener(const char *name);
 /* True if the value of a public setting has swallowed a secret one, as in "SSL ssl.key.password=x". */

@@ -28,7 +28,6 @@ struct memory *memory_open(const char *cluster_id, struct err *err);
 struct memory *memory_open_requests(const char *cluster_id, struct err *err);
 /* Waits for the last write: up to MEMORY_LOCK_MS for the lock, and then for the disk. */
 void memory_close(struct memory **pp);
-const char *memory_path(const struct memory *me);
 
 /* `take` owns each history. A missing file has none, and after an error `take` wasn't called.
  * ERR_FORMAT: the file was renamed. After other errors the caller must not write. */

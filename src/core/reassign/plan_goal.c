@@ -664,14 +664,6 @@ static void put_selection(struct strbuf *out, const struct goal *goal, struct ar
 			strbuf_printf(out, "%s%s", i ? "," : " --topic ", topics->v[i]);
 }
 
-const char *goal_argument(const struct goal *goal, struct arena *ar)
-{
-	SCOPED_STRBUF(text);
-
-	put_argument(&text, goal, ar);
-	return oddchar_skip_blanks(strbuf_to_arena(&text, ar));
-}
-
 struct plan_goal plan_goal_add(
 	const struct plan_goal *earlier, const struct goal *goal, struct arena *ar)
 {

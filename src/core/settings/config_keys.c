@@ -15,11 +15,6 @@ static const struct config_key rows[] = {
 
 enum { N_ROWS = sizeof(rows) / sizeof(rows[0]), NEAR_SHORT = 8 };
 
-const struct config_key *config_key_at(unsigned i)
-{
-	return i < N_ROWS ? &rows[i] : NULL;
-}
-
 const struct config_key *config_key_find(const char *name)
 {
 	for (size_t i = 0; i < N_ROWS; i++)

@@ -63,11 +63,6 @@ void memory_close(struct memory **pp)
 	mem_free(pp);
 }
 
-const char *memory_path(const struct memory *me)
-{
-	return me->path;
-}
-
 /* ---- reading ---- */
 
 static bool read_text(int fd, const char *path, struct strbuf *text, struct err *err)

@@ -12,14 +12,18 @@
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
+static const char *const names[] = {
+#define CONFIG_KEY(name, setting, shown) name,
+#include "src/core/settings/config_keys.def"
+#undef CONFIG_KEY
+};
+
 static void no_name_stands_twice(void **state)
 {
-	const struct config_key *a, *b;
-
-	for (unsigned i = 0; (a = config_key_at(i)); i++)
-		for (unsigned j = i + 1; (b = config_key_at(j)); j++)
-			if (strcmp(a->name, b->name) == 0)
-				fail_msg("%s", a->name);
+	for (size_t i = 0; i < COUNT(names); i++)
+		for (size_t j = i + 1; j < COUNT(names); j++)
+			if (strcmp(names[i], names[j]) == 0)
+				fail_msg("%s", names[i]);
 }
 
 static void every_setting_has_a_name(void **state)
@@ -34,12 +38,11 @@ static void every_setting_has_a_name(void **state)
 static void what_sounds_secret_is_secret(void **state)
 {
 	static const char *const words[] = { "password", "secret", "jaas", "keystore.key", "key.pem", "user.info", "oauthbearer.config" };
-	const struct config_key *key;
 
-	for (unsigned i = 0; (key = config_key_at(i)); i++)
+	for (size_t i = 0; i < COUNT(names); i++)
 		for (size_t k = 0; k < COUNT(words); k++)
-			if (strstr(key->name, words[k]) && key->shown == CONFIG_SHOWN)
-				fail_msg("%s is shown", key->name);
+			if (strstr(names[i], words[k]) && config_key_find(names[i])->shown == CONFIG_SHOWN)
+				fail_msg("%s is shown", names[i]);
 }
 
 static void a_near_miss_finds_the_name_that_was_meant(void **state)

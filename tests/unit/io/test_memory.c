@@ -55,6 +55,15 @@ static struct memory *open_of(const char *cluster)
 	return me;
 }
 
+/* Valid until the next call. */
+static const char *path_of(const char *name)
+{
+	static char path[PATH_MAX];
+
+	assert_true(str_printf(path, sizeof(path), "%s/kafops/memory/%s.json", state_dir, name));
+	return path;
+}
+
 static struct deletion_history *deletion(const char *topic, int64_t czxid)
 {
 	struct deletion_history *wi = history_new(topic, czxid);
@@ -84,6 +93,14 @@ static void write_well(struct memory *me, struct deletion_history *const *v, siz
 
 	if (!write_out(me, v, n, &err))
 		fail_msg("%s", err.text);
+}
+
+static void write_one(struct memory *me)
+{
+	struct deletion_history *wi = deletion("t", 1);
+
+	write_well(me, &wi, 1);
+	history_free(&wi);
 }
 
 static void keep(void *ctx, struct deletion_history *wi)
@@ -148,7 +165,7 @@ static void what_is_kept_comes_back_whole(void **state)
 		.left = 1, .rested = { 1400 }, .why = "broker 9: dir \u2026/d1 offline" });
 	history_attempt_add(wi, &(struct history_attempt){ .trigger = HISTORY_CONTROLLER, .id = 2, .epoch = 5, .at = { 1450 } });
 	write_well(me, &wi, 1);
-	assert_int_equal(stat(memory_path(me), &st), 0);
+	assert_int_equal(stat(path_of("whole"), &st), 0);
 	assert_int_equal(st.st_mode & 0777, 0600);
 	l = read_back("whole");
 	assert_int_equal(l.n, 1);
@@ -209,7 +226,7 @@ static void what_ended_is_left_out_and_without_anything_there_is_no_file(void **
 	v[1]->end = v[2]->end = HISTORY_RECREATED;
 	v[1]->ended.ms = 3000;
 	write_well(me, v, 3);
-	assert_false(is_there(memory_path(me)));
+	assert_false(is_there(path_of("ends")));
 	for (int i = 0; i < 3; i++)
 		history_free(&v[i]);
 	memory_close(&me);
@@ -276,7 +293,7 @@ static void a_deletion_whose_topic_is_not_known_yet_is_not_kept(void **state)
 	wi->end = HISTORY_GONE;
 	wi->ended.ms = 4000;
 	write_well(me, &wi, 1);
-	assert_false(is_there(memory_path(me)));
+	assert_false(is_there(path_of("early")));
 	history_free(&early);
 	history_free(&wi);
 	memory_close(&me);
@@ -316,7 +333,7 @@ static void a_file_of_the_first_release_is_taken_over(void **state)
 	char cmd[2 * PATH_MAX];
 
 	write_well(me, &wi, 1);
-	assert_true(str_printf(cmd, sizeof(cmd), "cp '%s/tests/released/memory.json' '%s'", top != NULL ? top : ".", memory_path(me)));
+	assert_true(str_printf(cmd, sizeof(cmd), "cp '%s/tests/released/memory.json' '%s'", top != NULL ? top : ".", path_of("mQ4vT1xNSdWkR7c2LhB9eA")));
 	assert_int_equal(system(cmd), 0);
 	l = read_back("mQ4vT1xNSdWkR7c2LhB9eA");
 	assert_int_equal(l.n, 2);
@@ -405,19 +422,19 @@ static void a_bad_file_is_set_aside_and_said(void **state)
 	struct err err;
 
 	write_well(me, &wi, 1);
-	put_text(memory_path(me), "{\"kafops_memory\":1,\"clus");
+	put_text(path_of("bad"), "{\"kafops_memory\":1,\"clus");
 	err_init(&err);
 	assert_false(memory_read(me, keep, &l, &err));
 	assert_int_equal(err.code, ERR_FORMAT);
 	assert_int_equal(l.n, 0);
 	assert_non_null(strstr(err.text, "to bad.json.bad-"));
-	assert_false(is_there(memory_path(me)));
+	assert_false(is_there(path_of("bad")));
 	name = strstr(err.text, "bad.json.bad-");
 	name[strcspn(name, ":")] = '\0';
 	assert_true(str_printf(aside, sizeof(aside), "%s/kafops/memory/%s", state_dir, name));
 	assert_true(is_there(aside));
 	/* One that goes bad while we run is set aside by the next write. */
-	put_text(memory_path(me), "x");
+	put_text(path_of("bad"), "x");
 	write_well(me, &wi, 1);
 	l = read_back("bad");
 	assert_int_equal(l.n, 1);
@@ -461,12 +478,12 @@ static void a_file_of_a_newer_version_is_left_alone(void **state)
 	FILE *f;
 
 	write_well(me, &wi, 1);
-	put_text(memory_path(me), newer);
+	put_text(path_of("newer"), newer);
 	err_init(&err);
 	assert_false(memory_read(me, keep, &l, &err));
 	assert_int_equal(err.code, ERR_UNSUPPORTED);
 	assert_false(write_out(me, &wi, 1, &err));
-	f = fopen(memory_path(me), "r");
+	f = fopen(path_of("newer"), "r");
 	assert_non_null(fgets(text, sizeof(text), f));
 	fclose(f);
 	assert_string_equal(text, newer);
@@ -478,11 +495,10 @@ static void an_id_from_outside_leads_nowhere_else(void **state)
 {
 	struct memory *me = open_of("../../x/.y");
 	struct err err;
-	char folder[PATH_MAX], longest[200];
+	char longest[200];
 
-	str_printf(folder, sizeof(folder), "%s/kafops/memory/", state_dir);
-	assert_true(str_starts(memory_path(me), folder));
-	assert_string_equal(memory_path(me) + strlen(folder), "%2E%2E%2F%2E%2E%2Fx%2F%2Ey.json");
+	write_one(me);
+	assert_true(is_there(path_of("%2E%2E%2F%2E%2E%2Fx%2F%2Ey")));
 	memory_close(&me);
 	memset(longest, 'a', sizeof(longest));
 	longest[199] = '\0';
@@ -560,7 +576,7 @@ static void a_lock_that_stays_held_is_given_up_on_in_time(void **state)
 	int fd;
 
 	write_well(me, &wi, 1);
-	assert_true(str_printf(path, sizeof(path), "%s.lock", memory_path(me)));
+	assert_true(str_printf(path, sizeof(path), "%s.lock", path_of("held")));
 	fd = open(path, O_RDWR);
 	assert_true(fd >= 0);
 	assert_int_equal(flock(fd, LOCK_EX), 0);
@@ -575,6 +591,7 @@ static void a_lock_that_stays_held_is_given_up_on_in_time(void **state)
 static void without_a_home_there_is_no_memory(void **state)
 {
 	char *home = getenv("HOME") != NULL ? mem_strdup(getenv("HOME")) : NULL;
+	char path[PATH_MAX];
 	struct err err;
 	struct memory *me;
 
@@ -582,9 +599,11 @@ static void without_a_home_there_is_no_memory(void **state)
 	setenv("XDG_STATE_HOME", "not/absolute", 1);
 	err_init(&err);
 	assert_null(memory_open("c", &err));
-	setenv("HOME", "/home/ops", 1);
+	setenv("HOME", state_dir, 1);
 	me = open_of("c");
-	assert_string_equal(memory_path(me), "/home/ops/.local/state/kafops/memory/c.json");
+	write_one(me);
+	assert_true(str_printf(path, sizeof(path), "%s/.local/state/kafops/memory/c.json", state_dir));
+	assert_true(is_there(path));
 	memory_close(&me);
 	setenv("XDG_STATE_HOME", state_dir, 1);
 	if (home != NULL)
