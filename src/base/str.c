@@ -6,6 +6,7 @@
 #include "base/str.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -239,34 +240,20 @@ const char *str_casefind(const char *s, const char *needle)
 	}
 }
 
-/* Counts downwards, for INT64_MIN has no positive twin. */
-static bool str_read_negative(const char *s, int64_t *out)
-{
-	int64_t v = 0;
-
-	if (*s == '\0')
-		return false;
-	for (; *s; s++) {
-		if (*s < '0' || *s > '9')
-			return false;
-		if (ckd_mul(&v, v, 10) ||
-		    ckd_sub(&v, v, *s - '0'))
-			return false;
-	}
-	*out = v;
-	return true;
-}
-
 bool str_to_i64(const char *s, int64_t min, int64_t max, int64_t *out)
 {
-	bool is_negative = *s == '-';
-	int64_t v;
+	const char *digits = *s == '-' ? s + 1 : s;
+	int callers_errno = errno;
+	char *end;
 
-	if (!str_read_negative(is_negative ? s + 1 : s, &v))
+	if (*digits < '0' || *digits > '9') /* strtoll would skip blanks and a plus */
 		return false;
-	if (!is_negative && ckd_sub(&v, 0, v))
-		return false;
-	if (v < min || v > max)
+	errno = 0;
+	int64_t v = strtoll(s, &end, 10);
+	bool is_in_range = errno == 0 && v >= min && v <= max;
+
+	errno = callers_errno;
+	if (*end || !is_in_range)
 		return false;
 	*out = v;
 	return true;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the replicas whose retention doesn't work, as when uploads to remote storage fail. */
+#include "base/hash.h"
 #include "core/traffic/answers.h"
 #include "rates_parts.h"
 
@@ -125,9 +126,7 @@ static void note_local_offset(const struct growing_log *log)
 
 static uint32_t hash_of(struct retention_limits limits)
 {
-	const uint64_t odd = UINT64_C(0x9e3779b97f4a7c15);
-
-	return (uint32_t)((((uint64_t)limits.ms * odd + (uint64_t)limits.bytes) * odd) >> 32) | 1;
+	return (uint32_t)hash_term(hash_int(hash_int(HASH_START, limits.ms), limits.bytes)) | 1;
 }
 
 /* For how long a condition has been true. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "forwarded.h"
 
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/minmax.h"
@@ -322,10 +323,9 @@ void forwarded_take_metadata(struct forwarded *fw, const struct metadata *md, mo
 	for (uint32_t i = 0; i < md->n_topics; i++)
 		for (uint32_t k = 0; k < md->topics[i].n_partitions; k++) {
 			const struct md_partition *mp = &md->topics[i].partitions[k];
+			const uint32_t state[] = { (uint32_t)mp->leader_epoch, mp->n_replicas, mp->n_isr };
 
-			digest = digest * 31 + (uint32_t)mp->leader_epoch;
-			digest = digest * 31 + mp->n_replicas;
-			digest = digest * 31 + mp->n_isr;
+			digest = hash_bytes(digest, state, sizeof(state));
 		}
 	take_progress(fw, digest, asked);
 }

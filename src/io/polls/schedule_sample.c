@@ -87,7 +87,7 @@ struct cache_view view_of(const struct metadata *md, const struct source_check *
 				short_isrs_add_unknown(&source->short_isrs, mt, &hidden);
 			continue;
 		}
-		view.digest = view.digest * 31 + digest_of_topic(mt);
+		view.digest = hash_int(view.digest, (int64_t)digest_of_topic(mt));
 		view.n_lagging += lagging_in_topic(mt);
 		add_to_bucket(&view, mt);
 	}

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/overview/overview_facts.h"
 
+#include "base/hash.h"
 #include "base/mem.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
@@ -117,10 +118,11 @@ static bool update_faults(struct overview_sums *os, const struct cluster *cl)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
-		os->faults = os->faults * 31 + (cluster_broker_is_silent(cl, br) ? i + 1 : 0);
+		if (cluster_broker_is_silent(cl, br))
+			os->faults = hash_int(os->faults, (int64_t)i + 1);
 		if (br->up && br->disks && disks_offline(br->disks) > 0) {
 			ids_push(&os->failed, br->id);
-			os->faults += (uint64_t)br->disks_seen.ms;
+			os->faults = hash_int(os->faults, br->disks_seen.ms);
 		}
 	}
 	return os->faults != before;
