@@ -23,7 +23,8 @@ include ui/local.mk
 libui_a_CFLAGS = $(AM_CFLAGS) $(NCURSES_CFLAGS)
 
 # A layer with the layers and libraries below it.
-CORE_LIBS = libcore.a libbase.a $(JANSSON_LIBS) $(PCRE2_LIBS)
+BASE_LIBS = libbase.a $(JANSSON_LIBS) $(CRYPTO_LIBS) $(UNISTRING_LIBS)
+CORE_LIBS = libcore.a $(BASE_LIBS) $(PCRE2_LIBS)
 # The loader searches libraries in this order, and at each start it looks up thousands of OpenSSL's symbols.
 IO_LIBS = libio.a libwire.a $(OPENSSL_LIBS) $(CORE_LIBS) $(ZOOKEEPER_LIBS) $(RDKAFKA_LIBS) $(SASL_LIBS)
 APP_LIBS = libapp.a libview.a $(IO_LIBS)

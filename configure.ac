@@ -48,6 +48,7 @@ PKG_CHECK_MODULES([NCURSES], [ncursesw >= 6.1])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.14])
 PKG_CHECK_MODULES([PCRE2], [libpcre2-8 >= 10.40])
 PKG_CHECK_MODULES([OPENSSL], [openssl >= 3.0])
+PKG_CHECK_MODULES([CRYPTO], [libcrypto])
 PKG_CHECK_MODULES([SASL], [libsasl2 >= 2.1.27])
 # MIT's: gss_acquire_cred_from with a client keytab.
 PKG_CHECK_MODULES([GSSAPI], [krb5-gssapi >= 1.11])
@@ -62,6 +63,9 @@ AC_SEARCH_LIBS([dlopen], [dl])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1], [have_cmocka=yes], [have_cmocka=no])
 AM_CONDITIONAL([HAVE_CMOCKA], [test "x$have_cmocka" = xyes])
 AC_SEARCH_LIBS([pthread_create], [pthread], [], [AC_MSG_ERROR([POSIX threads are needed])])
+AC_CHECK_LIB([unistring], [uc_width], [UNISTRING_LIBS=-lunistring],
+	[AC_MSG_ERROR([libunistring is missing (Debian: libunistring-dev)])])
+AC_SUBST([UNISTRING_LIBS])
 AC_CHECK_HEADER([zookeeper/zookeeper.h], [],
 	[AC_MSG_ERROR([the ZooKeeper C client's header is missing (Debian: libzookeeper-mt-dev)])])
 save_LIBS=$LIBS
@@ -74,7 +78,8 @@ LIBS=$save_LIBS
 AC_SUBST([ZOOKEEPER_LIBS])
 # For `make portable` and `make release`: every library but glibc's as a static one. They refer to each other in circles.
 AC_SUBST([PORTABLE_LIBS], ["-Wl,--start-group -l:libncursesw.a -l:libtinfo.a -l:libzookeeper_mt.a -l:librdkafka.a \
--l:libssl.a -l:libcrypto.a -l:libsasl2.a -l:libjansson.a -l:libpcre2-8.a -l:liblz4.a -l:libzstd.a -l:libz.a -Wl,--end-group \
+-l:libssl.a -l:libcrypto.a -l:libsasl2.a -l:libjansson.a -l:libpcre2-8.a -l:libunistring.a \
+-l:liblz4.a -l:libzstd.a -l:libz.a -Wl,--end-group \
 -lresolv -lm -lpthread -ldl"])
 
 AC_CONFIG_FILES([Makefile])

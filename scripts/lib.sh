@@ -18,7 +18,7 @@ kraft_versions="3.3.2 3.7.2 3.9.1 4.0.2 4.1.2 4.4.0"
 
 packages_build="gcc make autoconf automake pkg-config libncurses-dev
     libzookeeper-mt-dev libjansson-dev libpcre2-dev libssl-dev libsasl2-dev libkrb5-dev librdkafka-dev
-    libcurl4-openssl-dev libsasl2-modules libsasl2-modules-gssapi-mit"
+    libunistring-dev libcurl4-openssl-dev libsasl2-modules libsasl2-modules-gssapi-mit"
 packages_sandbox="procps"
 packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl python3 tmux
     libmonitoring-plugin-perl python3-prometheus-client"

@@ -47,7 +47,7 @@ compiles() {
 
 # ---- headers -----------------------------------------------------------------
 
-(cd "$top_srcdir" && find include src ui -name '*.h' ! -name utf8_width.h -print) | sort >"$scratch/headers"
+(cd "$top_srcdir" && find include src ui -name '*.h' -print) | sort >"$scratch/headers"
 
 : >"$scratch/bad"
 grep -qx 'include/base/err\.h' "$scratch/headers" || echo "include/base/err.h was not found" >"$scratch/bad"

@@ -136,8 +136,9 @@ library "curses only in ui/terminal/canvas.c and term*.c" \
 	'^ui\/terminal\/(canvas|term|term_keys)\.c$'
 library "librdkafka only in io/rdk" '^(librdkafka\/|rdkafka)' \
 	'^(src\/io\/rdk\/rdk[a-z0-9_]*\.c|src\/io\/rdk\/rdk_parts\.h)$'
-library "OpenSSL only in io/net_tls*, io/stores*, io/msk_sign and io/static" '^openssl\/' \
-	'^(src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h|src\/io\/token\/msk_sign\.c|src\/io\/static\.c)$'
+library "libunistring only in base/utf8" '^uni(ctype|str|width)\.h$' '^src\/base\/utf8\.c$'
+library "OpenSSL only in io/net_tls*, io/stores*, io/msk_sign, io/static and base/base64" '^openssl\/' \
+	'^(src\/base\/base64\.c|src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h|src\/io\/token\/msk_sign\.c|src\/io\/static\.c)$'
 library "Cyrus SASL only in io/sasl" '^sasl\/' '^(src|include)\/io\/net\/(sasl|portable)\.[ch]$'
 library "GSSAPI only in io/net/*_kerberos" '^(gssapi|krb5)' '^src\/io\/net\/(sasl|portable)_kerberos\.c$'
 library "libcurl only in io/token/http" '^curl\/' '^src\/io\/token\/http\.c$'
@@ -361,9 +362,9 @@ symbols_where "nobody changes topics, configs, groups or ACLs through librdkafka
 symbols_where "nobody in wire opens, reads or sends" \
 	'^(socket|connect|accept4?|(send|recv)(to|from|msg)?|p?read|readv|p?write|writev|fd_write_all|poll|open(64)?|fopen(64)?)$' \
 	'^(lib(base|core|view|io|app|batch|ui)\.a|src\/main\.o)'
-symbols_where "OpenSSL is called from io/net_tls*, io/stores* and io/msk_sign only" \
+symbols_where "OpenSSL is called from io/net_tls*, io/stores*, io/msk_sign and base/base64 only" \
 	'^((SSL|TLS|X509V?3?|EVP|PEM|PKCS[0-9]+|BIO|OSSL|ERR|OBJ|ASN1|OPENSSL|CRYPTO|RAND|HMAC|d2i|i2d)_|(DTLS|TLS)v?[0-9_]*_)' \
-	'^libio\.a\[(net_tls|stores|msk_sign)[a-z0-9_]*\.o\]$'
+	'^(libio\.a\[(net_tls|stores|msk_sign)[a-z0-9_]*|libbase\.a\[base64)\.o\]$'
 symbols_where "Cyrus SASL is called from io/sasl only" '^sasl_(client_|server_|set_|setprop|getprop|dispose|done|err|encode|decode|version|list)' \
 	'^libio\.a\[sasl\.o\]$'
 symbols_where "GSSAPI is called from io/sasl_kerberos only" '^(gss|krb5)_' '^libio\.a\[sasl_kerberos\.o\]$'

@@ -9,7 +9,7 @@
 
 struct strbuf;
 
-#define BASE64_SIZE(n) ((4 * (n) + 2) / 3 + 1)
+#define BASE64_SIZE(n) (((n) + 2) / 3 * 4 + 1)
 
 /* The alphabet for URLs, without padding. `out` has BASE64_SIZE(n) bytes, and is returned. */
 char *base64_url(char *out, const void *bytes, size_t n);
@@ -17,7 +17,7 @@ char *base64_url(char *out, const void *bytes, size_t n);
 void base64_write(struct strbuf *out, const void *bytes, size_t n);
 /* The standard form as a new JSON string. */
 json_t *base64_json(const void *bytes, size_t n);
-/* Appends the decoded bytes. False: `s` isn't base64, and `out` may have a part. */
+/* Appends the decoded bytes. False: `s` isn't base64. */
 bool base64_read(struct strbuf *out, const char *s) __attribute__((warn_unused_result));
 /* Stores text under `key`, other bytes as base64 under `key`64. data[len] must be a NUL. */
 void base64_put_field(json_t *obj, const char *key, const char *data, size_t len);

@@ -1,12 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Converts a file that a person wrote in any editor to UTF-8 with \n at the end of each line.
- *   It removes a byte order mark, decodes UTF-16 (Notepad's "Unicode", PowerShell's > FILE), and replaces \r\n and \r by \n.
- * With `blanks_too`, for files without passwords, it also replaces no-break and other wide spaces by a blank and curly quotation marks by ", and
- * removes invisible characters (zero-width spaces, direction marks).
- * Lines keep their numbers. Bytes that are no text stay, for the reader to name them.
- * Thread: any (pure).
- */
+/* Reads the files and values that a person typed, in any editor. Pure. */
 #ifndef BASE_TYPED_H
 #define BASE_TYPED_H
 
@@ -15,7 +8,17 @@
 
 struct secret;
 
-/* Replaces what is in `out`. */
+/*
+ * Sets `out` to the text of a file, in UTF-8. Returns whether the file begins with a byte order mark,
+ * which may announce UTF-16 (Notepad's "Unicode", PowerShell's > FILE). Bytes that are no text stay,
+ * for the reader to name them.
+ */
+bool typed_decode(const char *data, size_t n, struct secret *out);
+/*
+ * The same, with \n at the end of each line. Lines keep their numbers. `blanks_too` is for files
+ * without passwords: wide spaces become a blank, curly quotes become ", and invisible characters
+ * are removed.
+ */
 void typed_text(const char *data, size_t n, bool blanks_too, struct secret *out);
 
 /* For typed values. Both read at most `n` bytes, and ignore blanks around the value. */

@@ -25,12 +25,18 @@ struct strbuf;
  * Overlong forms, surrogates and values past U+10FFFF are invalid. */
 size_t utf8_decode(const char *s, size_t n, int32_t *cp);
 
-bool utf8_is_valid(const char *s, size_t n);
+/* Returns the number of bytes, which is 0 for a surrogate. */
+size_t utf8_encode(int32_t cp, char out[4]);
+/* The same two functions for UTF-16, which count in units. Like Java, utf16_encode writes U+FFFD for -1. */
+size_t utf16_decode(const uint16_t *units, size_t n, int32_t *cp);
+size_t utf16_encode(int32_t cp, uint16_t out[2]);
 
-/* Terminal columns of a code point: 0 (combining), 1 or 2 (wide). Own table
- * (does not depend on the locale), Unicode 14 East Asian Wide and emoji. -1 for
- * a code point that utf8_printable would mark. Agrees with wcwidth(3) of glibc
- * 2.36 on the others. */
+bool utf8_is_valid(const char *s, size_t n);
+/* The length of the byte order mark at the start of s[0..n): 3 or 0. */
+size_t utf8_bom_length(const char *s, size_t n);
+
+/* Terminal columns of a code point, in any locale: 0 (combining), 1 or 2 (wide). -1 for
+ * a code point that utf8_printable would mark. */
 int utf8_cp_columns(int32_t cp);
 
 /* Columns that the *printable form* of the string takes. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "base/base64.h"
 
+#include <openssl/evp.h>
 #include <string.h>
 
 #include "base/err.h"
@@ -8,35 +9,21 @@
 #include "base/str.h"
 #include "base/utf8.h"
 
-static const char digits_of[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-static const char url_digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-static char *encode(char *out, const char *digits, const unsigned char *bytes, size_t n)
-{
-	size_t n_digits = BASE64_SIZE(n) - 1;
-
-	for (size_t i = 0; i < n_digits; i++) {
-		size_t at = i * 6 / 8;
-		int pair = bytes[at] << 8 | (at + 1 < n ? bytes[at + 1] : 0);
-
-		out[i] = digits[pair >> (10 - i * 6 % 8) & 63];
-	}
-	out[n_digits] = '\0';
-	return out;
-}
-
 char *base64_url(char *out, const void *bytes, size_t n)
 {
-	return encode(out, url_digits, bytes, n);
+	EVP_EncodeBlock((unsigned char *)out, bytes, (int)n);
+	out[strcspn(out, "=")] = '\0';
+	for (char *at = out; (at = strpbrk(at, "+/"));)
+		*at = *at == '+' ? '-' : '_';
+	return out;
 }
 
 void base64_write(struct strbuf *out, const void *bytes, size_t n)
 {
-	static const char *const padding[] = { "", "==", "=" };
-	char *text = encode(mem_alloc(BASE64_SIZE(n)), digits_of, bytes, n);
+	char *text = mem_alloc(BASE64_SIZE(n));
 
+	EVP_EncodeBlock((unsigned char *)text, bytes, (int)n);
 	strbuf_put(out, text);
-	strbuf_put(out, padding[n % 3]);
 	mem_free(&text);
 }
 
@@ -50,29 +37,18 @@ json_t *base64_json(const void *bytes, size_t n)
 
 bool base64_read(struct strbuf *out, const char *s)
 {
-	size_t n = strlen(s), pad = 0;
+	size_t n = strlen(s), n_digits = strcspn(s, "= \t\r\n-");
 
-	if (n % 4 != 0)
+	/* OpenSSL would skip blanks, take = anywhere for a digit, and count the padding as bytes. */
+	if (n - n_digits > 2 || strspn(s + n_digits, "=") < n - n_digits)
 		return false;
-	while (pad < 2 && pad < n && s[n - 1 - pad] == '=')
-		pad++;
-	for (size_t i = 0; i < n; i += 4) {
-		unsigned v = 0;
-		size_t digits = i + 4 == n ? 4 - pad : 4;
+	char *bytes = mem_alloc(n + 1);
+	bool is_read = EVP_DecodeBlock((unsigned char *)bytes, (const unsigned char *)s, (int)n) >= 0;
 
-		for (size_t k = 0; k < 4; k++) {
-			const char *at = k < digits ? strchr(digits_of, s[i + k]) : digits_of;
-			if (at == NULL || *at == '\0')
-				return false;
-			v = v << 6 | (unsigned)(at - digits_of);
-		}
-		strbuf_putc(out, (char)(v >> 16));
-		if (digits > 2)
-			strbuf_putc(out, (char)(v >> 8 & 255));
-		if (digits > 3)
-			strbuf_putc(out, (char)(v & 255));
-	}
-	return true;
+	if (is_read)
+		strbuf_putn(out, bytes, n_digits * 3 / 4);
+	mem_free(&bytes);
+	return is_read;
 }
 
 void base64_put_field(json_t *obj, const char *key, const char *data, size_t len)

@@ -114,7 +114,7 @@ json_t *json_read_object(const char *data, size_t n, struct err *err)
 
 json_t *json_read_loosely(const char *data, size_t n)
 {
-	size_t bom = n >= 3 && memcmp(data, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+	size_t bom = utf8_bom_length(data, n);
 	json_t *v = NULL;
 
 	if (json_may_be_read(data, n, NULL))
@@ -325,13 +325,11 @@ static int json_take_chunk(const char *chunk, size_t n, void *out)
 /* The \u form; past U+FFFF it takes two. */
 static void json_put_escape(struct strbuf *out, int32_t cp)
 {
-	if (cp > 0xffff) {
-		cp -= 0x10000;
-		strbuf_printf(out, "\\u%04X\\u%04X", 0xd800u + (unsigned)(cp >> 10),
-			      0xdc00u + (unsigned)(cp & 0x3ff));
-	} else {
-		strbuf_printf(out, "\\u%04X", (unsigned)cp);
-	}
+	uint16_t units[2];
+	size_t n = utf16_encode(cp, units);
+
+	for (size_t i = 0; i < n; i++)
+		strbuf_printf(out, "\\u%04X", (unsigned)units[i]);
 }
 
 /* jansson escapes what JSON asks for. DEL, C1 and direction controls may stand

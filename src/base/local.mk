@@ -44,5 +44,4 @@ libbase_a_SOURCES = \
 	src/base/tsv.c \
 	src/base/typed.c \
 	src/base/units.c \
-	src/base/utf8.c \
-	src/base/utf8_width.h
+	src/base/utf8.c

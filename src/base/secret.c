@@ -8,6 +8,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/utf8.h"
 
 enum { SECRET_FIRST_BYTES = 64 };
 
@@ -73,22 +74,9 @@ void secret_putc(struct secret *sc, char c)
 
 void secret_put_utf8(struct secret *out, uint32_t cp)
 {
-	if (cp < 0x80) {
-		secret_putc(out, (char)cp);
-		return;
-	}
-	if (cp < 0x800) {
-		secret_putc(out, (char)(0xc0 | cp >> 6));
-	} else {
-		if (cp < 0x10000) {
-			secret_putc(out, (char)(0xe0 | cp >> 12));
-		} else {
-			secret_putc(out, (char)(0xf0 | cp >> 18));
-			secret_putc(out, (char)(0x80 | (cp >> 12 & 0x3f)));
-		}
-		secret_putc(out, (char)(0x80 | (cp >> 6 & 0x3f)));
-	}
-	secret_putc(out, (char)(0x80 | (cp & 0x3f)));
+	char bytes[4];
+
+	secret_putn(out, bytes, utf8_encode((int32_t)cp, bytes));
 }
 
 void secret_put_escaped(struct secret *out, const char *text, const char *keep)

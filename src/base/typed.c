@@ -9,42 +9,40 @@
 #include "base/str.h"
 #include "base/utf8.h"
 
-enum encoding { UTF_8, UTF_16_LITTLE, UTF_16_BIG };
-
-/* By the byte order mark; without one by the zero byte of the first character, which is ASCII in all that is read here. */
-static enum encoding encoding_of(const char *data, size_t n)
+/* Half a surrogate pair becomes a byte that isn't UTF-8, so that the reader names its place. */
+static void put_utf16(const unsigned char *bytes, size_t n, bool is_big_endian, struct secret *out)
 {
-	const unsigned char *s = (const unsigned char *)data;
+	size_t high = is_big_endian ? 0 : 1;
 
-	if (n < 2 || n % 2 != 0)
-		return UTF_8;
-	if ((s[0] == 0xff && s[1] == 0xfe) || (s[0] != 0 && s[1] == 0))
-		return UTF_16_LITTLE;
-	if ((s[0] == 0xfe && s[1] == 0xff) || (s[0] == 0 && s[1] != 0))
-		return UTF_16_BIG;
-	return UTF_8;
+	for (size_t at = 0; at < n;) {
+		uint16_t units[2];
+		size_t n_units = 0;
+		int32_t cp = -1;
+
+		for (size_t from = at; n_units < 2 && from + 1 < n; from += 2)
+			units[n_units++] = (uint16_t)(bytes[from + high] << 8 | bytes[from + 1 - high]);
+		at += n_units > 0 ? 2 * utf16_decode(units, n_units, &cp) : 1;
+		if (cp < 0)
+			secret_putc(out, '\xff');
+		else
+			secret_put_utf8(out, (uint32_t)cp);
+	}
 }
 
-static uint32_t unit_at(const char *data, size_t at, enum encoding enc)
+bool typed_decode(const char *data, size_t n, struct secret *out)
 {
-	const unsigned char *s = (const unsigned char *)data + at;
+	bool is_little_endian = n >= 2 && memcmp(data, "\xff\xfe", 2) == 0;
+	bool is_big_endian = n >= 2 && memcmp(data, "\xfe\xff", 2) == 0;
+	size_t bom = utf8_bom_length(data, n);
 
-	return enc == UTF_16_LITTLE ? (uint32_t)s[0] | (uint32_t)s[1] << 8 : (uint32_t)s[1] | (uint32_t)s[0] << 8;
-}
-
-/* Half a pair is kept as such: no UTF-8, so the reader names the place. */
-static size_t decode_16(const char *data, size_t n, enum encoding enc, uint32_t *cp)
-{
-	uint32_t low;
-
-	*cp = unit_at(data, 0, enc);
-	if (*cp < 0xd800 || *cp > 0xdbff || n < 4)
-		return 2;
-	low = unit_at(data, 2, enc);
-	if (low < 0xdc00 || low > 0xdfff)
-		return 2;
-	*cp = 0x10000 + ((*cp - 0xd800) << 10) + (low - 0xdc00);
-	return 4;
+	secret_set(out, "");
+	if (is_little_endian || is_big_endian) {
+		put_utf16((const unsigned char *)data + 2, n - 2, is_big_endian, out);
+		return true;
+	}
+	if (n > bom)
+		secret_putn(out, data + bom, n - bom);
+	return bom > 0;
 }
 
 /* What it looks like, or 0 for what can't be seen. */
@@ -61,32 +59,28 @@ static uint32_t as_typed(uint32_t cp)
 
 void typed_text(const char *data, size_t n, bool blanks_too, struct secret *out)
 {
-	enum encoding enc = encoding_of(data, n);
+	struct secret decoded = { 0 };
 	bool is_after_return = false;
 
-	secret_set(out, "");
-	for (size_t at = 0, len; at < n; at += len) {
-		int32_t decoded = 0;
-		uint32_t cp;
+	typed_decode(data, n, &decoded);
+	const char *text = secret_reveal(&decoded);
 
-		if (enc != UTF_8) {
-			len = decode_16(data + at, n - at, enc, &cp);
-		} else {
-			len = utf8_decode(data + at, n - at, &decoded);
-			cp = (uint32_t)decoded;
-		}
-		if (at == 0 && cp == 0xfeff)
-			continue;
-		if (decoded < 0) {
-			secret_putc(out, data[at]);
-		} else if (cp == '\r' || cp == '\n') {
+	secret_set(out, "");
+	for (size_t at = 0, len; at < decoded.n; at += len) {
+		int32_t cp;
+
+		len = utf8_decode(text + at, decoded.n - at, &cp);
+		if (cp == '\r' || cp == '\n') {
 			if (cp == '\r' || !is_after_return)
 				secret_putc(out, '\n');
-		} else if (!blanks_too || as_typed(cp) != 0 || cp == 0) {
-			secret_put_utf8(out, blanks_too ? as_typed(cp) : cp);
+		} else if (cp < 0x80 || !blanks_too) {
+			secret_putn(out, text + at, len);
+		} else if (as_typed((uint32_t)cp) != 0) {
+			secret_put_utf8(out, as_typed((uint32_t)cp));
 		}
-		is_after_return = cp == '\r' && decoded >= 0;
+		is_after_return = cp == '\r';
 	}
+	secret_fini(&decoded);
 }
 
 /* Only blanks are left of s[0..n) from `at` on. */

@@ -7,10 +7,11 @@
 #include "base/utf8.h"
 
 #include <string.h>
+#include <unictype.h>
+#include <unistr.h>
+#include <uniwidth.h>
 
-#include "base/array.h"
 #include "base/str.h"
-#include "utf8_width.h"
 
 enum piece_kind {
 	PIECE_PLAIN,  /* stands for itself */
@@ -35,82 +36,67 @@ static bool utf8_is_plain_ascii(unsigned char c)
 	return c >= 0x20 && c < 0x7f;
 }
 
-/* ---- decoding ------------------------------------------------------------ */
-
-/* The length that a lead byte announces, 0 for a byte that can't lead; in *cp
- * the bits it carries and in *min the smallest value that is not overlong. */
-static size_t utf8_lead(unsigned char c, int32_t *cp, int32_t *min)
-{
-	if (c < 0x80) {
-		*cp = c;
-		*min = 0;
-		return 1;
-	}
-	if (c >= 0xc2 && c < 0xe0) {
-		*cp = c & 0x1f;
-		*min = 0x80;
-		return 2;
-	}
-	if (c >= 0xe0 && c < 0xf0) {
-		*cp = c & 0x0f;
-		*min = 0x800;
-		return 3;
-	}
-	*cp = c & 0x07;
-	*min = 0x10000;
-	return c >= 0xf0 && c < 0xf5 ? 4 : 0;
-}
+/* ---- code points --------------------------------------------------------- */
 
 size_t utf8_decode(const char *s, size_t n, int32_t *cp)
 {
-	const unsigned char *u = (const unsigned char *)s;
-	int32_t v, min;
-	size_t len = utf8_lead(u[0], &v, &min);
+	ucs4_t decoded;
+	int length = u8_mbtoucr(&decoded, (const uint8_t *)s, n);
 
-	*cp = -1;
-	if (len == 0 || len > n)
-		return 1;
-	for (size_t i = 1; i < len; i++) {
-		if ((u[i] & 0xc0) != 0x80)
-			return 1;
-		v = v << 6 | (u[i] & 0x3f);
-	}
-	if (v < min || v > 0x10ffff || (v >= 0xd800 && v <= 0xdfff))
-		return 1;
-	*cp = v;
-	return len;
+	*cp = length > 0 ? (int32_t)decoded : -1;
+	return length > 0 ? (size_t)length : 1;
+}
+
+size_t utf8_encode(int32_t cp, char out[4])
+{
+	int length = u8_uctomb((uint8_t *)out, (ucs4_t)cp, 4);
+
+	return length > 0 ? (size_t)length : 0;
+}
+
+size_t utf16_decode(const uint16_t *units, size_t n, int32_t *cp)
+{
+	ucs4_t decoded;
+	int length = u16_mbtoucr(&decoded, units, n);
+
+	*cp = length > 0 ? (int32_t)decoded : -1;
+	return length > 0 ? (size_t)length : 1;
+}
+
+size_t utf16_encode(int32_t cp, uint16_t out[2])
+{
+	int length = u16_uctomb(out, cp < 0 ? 0xfffd : (ucs4_t)cp, 2);
+
+	return length > 0 ? (size_t)length : 0;
 }
 
 bool utf8_is_valid(const char *s, size_t n)
 {
-	int32_t cp = 0;
+	return !u8_check((const uint8_t *)s, n);
+}
 
-	for (size_t i = 0; i < n && cp >= 0;)
-		i += utf8_decode(s + i, n - i, &cp);
-	return cp >= 0;
+size_t utf8_bom_length(const char *s, size_t n)
+{
+	return n >= 3 && memcmp(s, "\ufeff", 3) == 0 ? 3 : 0;
 }
 
 /* ---- measuring ----------------------------------------------------------- */
 
-/* Class of a code point past ASCII, up to U+10FFFF. */
-static unsigned utf8_class(int32_t cp)
-{
-	size_t n = sizeof(utf8_width_runs) / sizeof(utf8_width_runs[0]);
-
-	/* The last run that starts at or before cp; the first starts at U+0080. */
-	return utf8_width_runs[lower_bound(i, n - 1, utf8_width_runs[i + 1] >> 2 <= (uint32_t)cp)] & 3;
-}
-
 int utf8_cp_columns(int32_t cp)
 {
-	unsigned class;
+	const uint32_t unprintable = UC_CATEGORY_MASK_Cc | UC_CATEGORY_MASK_Cf | UC_CATEGORY_MASK_Cn |
+		UC_CATEGORY_MASK_Cs | UC_CATEGORY_MASK_Zl | UC_CATEGORY_MASK_Zp;
+	ucs4_t c = (ucs4_t)cp;
 
-	if (cp < 0x20 || cp == 0x7f || cp > 0x10ffff)
+	if (cp < 0x80)
+		return cp >= 0x20 && cp < 0x7f ? 1 : -1;
+	if (cp > 0x10ffff || uc_is_general_category_withtable(c, unprintable) ||
+		uc_is_property_default_ignorable_code_point(c))
 		return -1;
-	if (cp < 0x7f)
-		return 1;
-	class = utf8_class(cp);
-	return class == UTF8_MARKED ? -1 : (int)class;
+	/* Unlike glibc and terminals, uc_width gives a column to some vowel signs of Kannada. */
+	if (uc_is_general_category_withtable(c, UC_CATEGORY_MASK_Mn))
+		return 0;
+	return uc_width(c, "UTF-8");
 }
 
 /* Columns of \u{NNNN}: at least four digits. */

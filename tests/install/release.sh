@@ -40,7 +40,7 @@ is 'the archive has manuals and completions' "$(lacking "$name/share" man/man1/k
     fish/vendor_completions.d/kafops.fish)" ''
 ok '... and the examples' diff -r "$top_srcdir/contrib" "$name/share/doc/kafops/examples"
 is "... and the libraries' licenses" "$(lacking "$name/share/doc/kafops/licenses" common-licenses/LGPL-2.1 \
-    cyrus-sasl2 glibc jansson librdkafka libzstd lz4 ncurses openssl pcre2 zlib zookeeper)" ''
+    cyrus-sasl2 glibc jansson librdkafka libunistring libzstd lz4 ncurses openssl pcre2 zlib zookeeper)" ''
 
 # ---- nothing but the program ----
 

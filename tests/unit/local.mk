@@ -6,7 +6,7 @@ unit-programs: $(unit_programs)
 .PHONY: unit-programs
 
 unit_programs += tests/unit/base/unit
-tests_unit_base_unit_LDADD = $(FIXTURES) libbase.a $(JANSSON_LIBS) $(CMOCKA_LIBS)
+tests_unit_base_unit_LDADD = $(FIXTURES) $(BASE_LIBS) $(CMOCKA_LIBS)
 tests_unit_base_unit_SOURCES = \
 	tests/lib/unit.c \
 	tests/unit/base/test_err.c \

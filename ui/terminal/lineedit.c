@@ -16,18 +16,6 @@ void lineedit_clear(struct lineedit *le)
 	le->len = le->at = 0;
 }
 
-/* Encodes a code point that utf8_cp_columns accepts. Returns its bytes. */
-size_t lineedit_encode(int32_t cp, char out[4])
-{
-	static const unsigned char leads[] = { [1] = 0, [2] = 0xc0, [3] = 0xe0, [4] = 0xf0 };
-	size_t n = cp < 0x80 ? 1 : cp < 0x800 ? 2 : cp < 0x10000 ? 3 : 4;
-
-	for (size_t i = n - 1; i > 0; i--, cp >>= 6)
-		out[i] = (char)(0x80 | (cp & 0x3f));
-	out[0] = (char)(leads[n] | cp);
-	return n;
-}
-
 bool lineedit_insert(struct lineedit *le, int32_t cp)
 {
 	char bytes[4];
@@ -35,7 +23,7 @@ bool lineedit_insert(struct lineedit *le, int32_t cp)
 
 	if (utf8_cp_columns(cp) < 0)
 		return false;
-	n = lineedit_encode(cp, bytes);
+	n = utf8_encode(cp, bytes);
 	if (le->len + n > lineedit_room(le))
 		return false;
 	memmove(le->text + le->at + n, le->text + le->at, le->len - le->at + 1);

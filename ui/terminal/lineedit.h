@@ -18,7 +18,6 @@ struct lineedit {
 	size_t len, at;          /* bytes; the cursor stands before text[at] */
 };
 
-size_t lineedit_encode(int32_t cp, char out[4]); /* as UTF-8; returns the bytes */
 size_t lineedit_room(const struct lineedit *le); /* the most bytes that it holds */
 void lineedit_clear(struct lineedit *le);
 /* Replaces the text, cursor at its end; invalid UTF-8 and control characters are left out, what does not fit is cut. */

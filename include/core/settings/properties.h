@@ -7,7 +7,7 @@
  * that an e acute typed in a UTF-8 editor becomes two characters. Here an input
  * that is valid UTF-8 as a whole is taken as such, else as ISO-8859-1;
  * `encoding` says which it was and `is_raw` which entries it concerns. A byte
- * order mark at the start is skipped.
+ * order mark at the start is skipped, and may announce UTF-16.
  * Refused though Java takes it: a NUL, and half a surrogate pair, for neither
  * has a form in UTF-8 strings.
  *

@@ -17,9 +17,10 @@ struct identity model_identity_of(const struct md_topic *mt)
 {
 	static const uint8_t zero[MD_UUID_BYTES];
 	struct identity id = { 0 };
+	char text[BASE64_SIZE(MD_UUID_BYTES)];
 
 	if (memcmp(mt->id, zero, sizeof(zero)) != 0)
-		base64_url(id.topic_id, mt->id, MD_UUID_BYTES);
+		memcpy(id.topic_id, base64_url(text, mt->id, MD_UUID_BYTES), TOPIC_ID_LENGTH);
 	return id;
 }
 

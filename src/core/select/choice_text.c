@@ -73,7 +73,7 @@ static bool take_line(struct chosen_names *nm, const char *line, size_t n, size_
 		n -= 2;
 	}
 	if (memchr(line, '\0', n) != NULL)
-		return err_set(err, ERR_FORMAT, "line %zu has a zero byte. A list of topics is a text file with one name per line", number);
+		return err_set(err, ERR_FORMAT, "line %zu has a zero byte. Save the list as UTF-8 text, with one name per line", number);
 	column = (size_t)(line - begin) + 1;
 	SCOPED_STRBUF(cell);
 

@@ -443,8 +443,8 @@ static bool read_entries(struct config_build *cb, const struct properties *pp, s
 	unsigned lookups = NEAR_LOOKUPS_MAX;
 
 	if (pp->has_bom)
-		config_note(cb->cc, (struct properties_place){ 0, 0 }, "the file begins with a byte order mark. Kafka's own "
-			    "tools read it as part of the first setting's name");
+		config_note(cb->cc, (struct properties_place){ 0, 0 }, "the file begins with a byte order mark, so Kafka's own "
+			    "tools misread it");
 	for (size_t i = 0; i < pp->n; i++)
 		if (!read_entry(cb, pp, i, &lookups, err))
 			return false;

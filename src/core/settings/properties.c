@@ -18,9 +18,8 @@
 #include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/str.h"
+#include "base/typed.h"
 #include "base/utf8.h"
-
-static const char bom[] = "\xef\xbb\xbf";
 
 /* ---- characters ----------------------------------------------------------- */
 
@@ -156,10 +155,8 @@ static bool read_escape_u(const struct place_char *v, size_t n, size_t *i, int32
 		return fail_at(at, ERR_FORMAT, half, err);
 	if (!read_unit(v, n, i, &low, err))
 		return false;
-	if (low < 0xdc00 || low > 0xdfff)
-		return fail_at(at, ERR_FORMAT, half, err);
-	*cp = 0x10000 + ((*cp - 0xd800) << 10) + (low - 0xdc00);
-	return true;
+	utf16_decode((uint16_t[]){ (uint16_t)*cp, (uint16_t)low }, 2, cp);
+	return *cp >= 0 || fail_at(at, ERR_FORMAT, half, err);
 }
 
 static int32_t unescaped(int32_t c)
@@ -192,7 +189,7 @@ static bool convert(const struct place_char *v, size_t n, struct secret *out, st
 			i++;
 		}
 		if (cp == 0)
-			return fail_at(at, ERR_FORMAT, "a setting can't contain a NUL character", err);
+			return fail_at(at, ERR_FORMAT, "a setting can't contain a NUL character. Remove it, or save the file as UTF-8", err);
 		secret_put_utf8(out, (uint32_t)cp);
 	}
 	return true;
@@ -325,32 +322,23 @@ static bool read_entries(struct properties *pp, struct reader rd, struct err *er
 	return is_ok;
 }
 
-/* Notepad's "Unicode", PowerShell's `>`. Kafka's own tools can't read such a file, either. */
-static bool is_utf16(const char *data, size_t n)
-{
-	return n >= 2 && (memcmp(data, "\xff\xfe", 2) == 0 || memcmp(data, "\xfe\xff", 2) == 0) && memchr(data, '\0', n) != NULL;
-}
-
 bool properties_read(const char *data, size_t n, struct properties *out, struct err *err)
 {
-	struct reader rd = { data, n, false, { 1, 1 } };
+	struct secret text = { 0 };
 	bool is_ok;
 
 	*out = (struct properties){ .v = NULL };
 	if (n > PROPERTIES_INPUT_MAX_BYTES)
 		return err_set(err, ERR_LIMIT, "%zu bytes; the limit for a settings file is %d", n,
 			       PROPERTIES_INPUT_MAX_BYTES);
-	if (is_utf16(data, n))
-		return err_set(err, ERR_FORMAT, "the file is in UTF-16. Save it as UTF-8");
-	out->encoding = encoding_of(data, n);
-	out->has_bom = out->encoding == PROPERTIES_UTF8 && n >= 3 && memcmp(data, bom, 3) == 0;
-	if (out->has_bom) {
-		rd.s += 3;
-		rd.n -= 3;
-	}
+	out->has_bom = typed_decode(data, n, &text);
+	struct reader rd = { .s = secret_reveal(&text), .n = text.n, .at = { 1, 1 } };
+
+	out->encoding = encoding_of(rd.s, rd.n);
 	rd.is_utf8 = out->encoding == PROPERTIES_UTF8;
 	out->last = map_new();
 	is_ok = read_entries(out, rd, err);
+	secret_fini(&text);
 	if (!is_ok)
 		properties_fini(out);
 	return is_ok;

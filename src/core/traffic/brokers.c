@@ -21,14 +21,14 @@ static int32_t java_hash(const char *name)
 	uint32_t hash = 0;
 
 	for (size_t left = strlen(name), n; left > 0; left -= n, name += n) {
+		uint16_t units[2];
 		int32_t cp = 0;
 
 		n = str_starts(name, "\xc0\x80") ? 2 : utf8_decode(name, left, &cp);
-		if (cp > 0xffff) { /* a surrogate pair */
-			hash = hash * 31 + 0xd800 + ((uint32_t)(cp - 0x10000) >> 10);
-			cp = 0xdc00 + (cp & 0x3ff);
-		}
-		hash = hash * 31 + (uint32_t)(cp < 0 ? 0xfffd : cp);
+		size_t n_units = utf16_encode(cp, units);
+
+		for (size_t i = 0; i < n_units; i++)
+			hash = hash * 31 + units[i];
 	}
 	return (int32_t)hash;
 }

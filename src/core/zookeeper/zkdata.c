@@ -15,6 +15,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "zkdata_read.h"
 
 /* ---- shared --------------------------------------------------------------- */
@@ -23,13 +24,11 @@
  * counts, FAIL_ON_TRAILING_TOKENS is off. */
 json_t *zkread_value(const char *data, size_t n, struct err *err)
 {
-	static const char bom[] = { '\xef', '\xbb', '\xbf' };
+	size_t bom = utf8_bom_length(data, n);
 
-	if (n >= sizeof(bom) && memcmp(data, bom, sizeof(bom)) == 0) {
-		data += sizeof(bom);
-		n -= sizeof(bom);
-	}
-	return json_read(data, json_value_end(data, n), err);
+	if (bom > 0) /* data may be NULL */
+		data += bom;
+	return json_read(data, json_value_end(data, n - bom), err);
 }
 
 json_t *zkread_object(const char *data, size_t n, struct err *err)

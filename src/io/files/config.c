@@ -311,6 +311,8 @@ static bool check_bytes(struct config_reader *rd)
 		int32_t cp;
 		size_t n = utf8_decode(rd->line + i, rd->len - i, &cp);
 
+		if (cp == 0)
+			return refuse(rd, i, "a zero byte. Save the file as UTF-8");
 		if (cp < 0)
 			return refuse(rd, i, "a character that isn't UTF-8. Save the file as UTF-8");
 		if (cp != '\t' && utf8_cp_columns(cp) < 0)

@@ -46,13 +46,13 @@ static bool password_form(const struct secret *password, unsigned form, struct s
 	secret_set(out, "");
 	for (size_t at = 0; at < text.n;) {
 		int32_t cp = (unsigned char)s[at];
+		uint16_t units[2];
 
 		at += form % 2 ? 1 : utf8_decode(s + at, text.n - at, &cp);
-		if (cp > 0xffff) {
-			put_utf16(out, 0xd800 + (((uint32_t)cp - 0x10000) >> 10));
-			cp = 0xdc00 + (cp & 0x3ff);
-		}
-		put_utf16(out, (uint32_t)cp);
+		size_t n_units = utf16_encode(cp, units);
+
+		for (size_t i = 0; i < n_units; i++)
+			put_utf16(out, units[i]);
 	}
 	secret_fini(&text);
 	return true;

@@ -17,7 +17,7 @@ GOOD = plan_text(entry("t", [2, 1]))
 REFUSED = [
     ("not-json", GOOD[:-2], "valid JSON|end-of-input"),
     ("not-json", GOOD.replace('"t"', "\u201ct\u201d"), "valid JSON|Unexpected character"),
-    ("encoding", GOOD.encode("utf-16"), "valid JSON|Unexpected character"),
+    ("encoding", GOOD.encode("utf-16-le"), "valid JSON|Illegal character"),
     ("wrong-type", plan_text(entry("t", ["2", "1"])), "Expected `?int"),
     ("missing-field", GOOD.replace("replicas", "replica"), "No such field"),
     ("unknown-version", GOOD.replace(": 1,", ": 2,"), "Not supported version"),

@@ -364,6 +364,27 @@ static void bytes_become_padded_base64(void **state)
 	}
 }
 
+static void only_whole_base64_is_read(void **state)
+{
+	static const char *const texts[] = { "", "Zg==", "Zm8=", "Zm9v", "Zm9vYg==" };
+	static const char *const broken[] = { "Zg", "Zg=", "Z===", "====", "Zg==Zg==", "Z=g=", " Zm9v", "Zm9v\n",
+		"    Zm9v", "Zm9v----", "Zm9_", "Zm\xc3\xa9", "Zm9v\xff\xff\xff\xff" };
+
+	for (size_t n = 0; n < COUNT(texts); n++) {
+		SCOPED_STRBUF(bytes);
+
+		assert_true(base64_read(&bytes, texts[n]));
+		assert_int_equal(bytes.len, n);
+		assert_memory_equal(bytes.s, "foob", n);
+	}
+	for (size_t i = 0; i < COUNT(broken); i++) {
+		SCOPED_STRBUF(bytes);
+
+		if (base64_read(&bytes, broken[i]))
+			fail_msg("\"%s\" is read", broken[i]);
+	}
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -387,6 +408,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_value_ends_with_its_closing_bracket),
 		cmocka_unit_test(a_32_bit_field_changes_only_by_a_number_that_fits),
 		cmocka_unit_test(bytes_become_padded_base64),
+		cmocka_unit_test(only_whole_base64_is_read),
 	};
 
 	return cmocka_run_group_tests_name("json", tests, NULL, NULL);

@@ -29,7 +29,7 @@ static void line_ends_and_encodings_of_all_editors_give_the_same_text(void **sta
 	static const struct { const char *data; size_t n; } same[] = {
 #define DATA(s) { s, sizeof(s) - 1 }
 		DATA("a\n\nb\xc3\xa9\n"), DATA("a\r\n\r\nb\xc3\xa9\r\n"), DATA("a\r\rb\xc3\xa9\r"), DATA("\xef\xbb\xbf" "a\n\nb\xc3\xa9\n"),
-		DATA("\xff\xfe" "a\0\n\0\n\0b\0\xe9\0\n\0"), DATA("\xfe\xff" "\0a\0\r\0\n\0\r\0\n\0b\0\xe9\0\r\0\n"), DATA("a\0\r\0\r\0b\0\xe9\0\r\0"),
+		DATA("\xff\xfe" "a\0\n\0\n\0b\0\xe9\0\n\0"), DATA("\xfe\xff" "\0a\0\r\0\n\0\r\0\n\0b\0\xe9\0\r\0\n"),
 	};
 
 	for (size_t i = 0; i < COUNT(same); i++) {
@@ -51,7 +51,8 @@ static void what_looks_like_a_blank_is_one_but_not_in_a_password(void **state)
 static void bytes_that_are_no_text_stay(void **state)
 {
 	assert_typed("f\xfcr\n", 4, true, "f\xfcr\n");
-	assert_typed("\xff\xfe\x3d\xd8x\0", 6, true, "\xed\xa0\xbdx");
+	assert_typed("\xff\xfe\x3d\xd8x\0", 6, true, "\xffx");
+	assert_typed("\xff\xfex\0y", 5, true, "x\xff");
 }
 
 UNIT_MAIN()

@@ -126,7 +126,7 @@ static void columns_of_code_points(void **state)
 {
 	static const struct { int32_t cp; int columns; } cases[] = {
 		{ 'a', 1 }, { ' ', 1 }, { '~', 1 }, { 0xa0, 1 }, { 0xe9, 1 }, { 0x416, 1 },
-		{ 0x301, 0 }, { 0x20dd, 0 }, { 0x1161, 0 }, { 0x1f3fb, 2 },
+		{ 0x301, 0 }, { 0xcbf, 0 }, { 0x20dd, 0 }, { 0x1161, 0 }, { 0x1f3fb, 2 },
 		{ 0x4e00, 2 }, { 0xac00, 2 }, { 0xff21, 2 }, { 0x3000, 2 }, { 0x1f600, 2 },
 		{ 0x231a, 2 }, { 0x20000, 2 }, { 0x2026, 1 }, { 0x2500, 1 }, { 0xe000, 1 },
 		{ 0x10fffd, 1 },

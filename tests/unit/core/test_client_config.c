@@ -586,7 +586,7 @@ static void letters_that_kafka_reads_otherwise_are_noted(void **state)
 	struct client_config cc;
 
 	read_text("\xef\xbb\xbf# f\nssl.key.password=p\xc3\xa4\nsasl.password=p\\u00e4\n", &cc);
-	assert_note(&cc, 0, "the file begins with a byte order mark. Kafka's own tools read it as part of the first setting's name");
+	assert_note(&cc, 0, "the file begins with a byte order mark, so Kafka's own tools misread it");
 	assert_note(&cc, 2, "kafops reads ssl.key.password as UTF-8, Kafka's own tools read ISO-8859-1. "
 		    "Write special characters as \\uXXXX");
 	assert_int_equal(cc.n_notes, 2);

@@ -133,8 +133,23 @@ static void odd_characters_and_encodings_are_named(void **state)
 		"long dash");
 	finds(WITH("`replicas`:[1],`log_dirs`:[`/\xe9`]"), "2:28 not-json", "UTF-8");
 	finds("\ufeff" PLAN, "1:1 byte-order-mark?", "byte order mark");
-	finds("\xff\xfe{", "1:1 encoding", "UTF-16");
 	finds(WITH("`replicas`:[1],`x`:`see “a”,“b”`"), "2:16 unknown-field?", "");
+}
+
+static void utf_16_is_read_after_a_byte_order_mark_and_else_named(void **state)
+{
+	static const uint16_t wide[] =
+		u"\ufeff{\"partitions\":[{\"topic\":\"a\",\"partition\":7,\"replicas\":[1]}]}";
+	size_t n_bytes = sizeof(wide) - sizeof(*wide);
+	struct plan *plan = plan_new();
+
+	plan_read(plan, (const char *)wide, n_bytes, PLAN_USE_NONE);
+	assert_int_equal(plan->n, 1);
+	assert_int_equal(plan->v[0].partition, 7);
+	assert_findings(plan, "1:1 byte-order-mark?", "Kafka's tool needs plain UTF-8");
+	plan = plan_new();
+	plan_read(plan, (const char *)(wide + 1), n_bytes - sizeof(*wide), PLAN_USE_NONE);
+	assert_findings(plan, "1:1 encoding", "Save it as UTF-8");
 }
 
 static void all_faults_are_reported_at_once(void **state)
@@ -282,6 +297,7 @@ UNIT_MAIN()
 		cmocka_unit_test(slips_in_the_syntax_are_named),
 		cmocka_unit_test(a_file_that_is_cut_anywhere_has_one_error_and_no_entry),
 		cmocka_unit_test(odd_characters_and_encodings_are_named),
+		cmocka_unit_test(utf_16_is_read_after_a_byte_order_mark_and_else_named),
 		cmocka_unit_test(all_faults_are_reported_at_once),
 		cmocka_unit_test(fields_are_checked),
 		cmocka_unit_test(pasted_output_is_read_with_a_warning),

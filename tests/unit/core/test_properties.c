@@ -212,6 +212,19 @@ static void a_byte_order_mark_is_skipped_and_said(void **state)
 	properties_fini(&pp);
 }
 
+static void a_file_in_utf_16_is_read(void **state)
+{
+	static const char *const files[] = { "\xff\xfe" "a\0=\0\xe9\0", "\xfe\xff" "\0a\0=\0\xe9" };
+	struct properties pp;
+
+	for (size_t i = 0; i < COUNT(files); i++) {
+		assert_true(properties_read(files[i], 8, &pp, NULL));
+		assert_true(pp.has_bom);
+		assert_value(&pp, "a", "\xc3\xa9");
+		properties_fini(&pp);
+	}
+}
+
 static void surrogate_pairs_become_one_character(void **state)
 {
 	struct properties pp;
@@ -253,14 +266,12 @@ static void a_bad_escape_is_named_by_line_and_column(void **state)
 		  "line 1, column 4: \\u needs four hexadecimal digits. Write a backslash as \\\\" },
 		{ "a=x\\\n  y\\ud83dz", "line 2, column 4: half of a surrogate pair: one of \\uD800 to \\uDBFF must be followed by one of \\uDC00 to \\uDFFF" },
 		{ "\\ude00=x", "line 1, column 1: half of a surrogate pair: one of \\uD800 to \\uDBFF must be followed by one of \\uDC00 to \\uDFFF" },
-		{ "a=\\u0000", "line 1, column 3: a setting can't contain a NUL character" },
+		{ "a=\\u0000", "line 1, column 3: a setting can't contain a NUL character. Remove it, or save the file as UTF-8" },
 	};
 
 	for (size_t i = 0; i < COUNT(cases); i++)
 		assert_refused(cases[i].s, strlen(cases[i].s), ERR_FORMAT, cases[i].text);
-	assert_refused("\xff\xfe" "a\0=\0b\0", 8, ERR_FORMAT, "the file is in UTF-16. Save it as UTF-8");
-	assert_refused("\xfe\xff" "\0a\0=\0b", 8, ERR_FORMAT, "the file is in UTF-16. Save it as UTF-8");
-	assert_refused("a=b\0", 4, ERR_FORMAT, "line 1, column 4: a setting can't contain a NUL character");
+	assert_refused("a=b\0", 4, ERR_FORMAT, "line 1, column 4: a setting can't contain a NUL character. Remove it, or save the file as UTF-8");
 }
 
 static void sizes_are_bounded(void **state)
@@ -303,6 +314,7 @@ UNIT_MAIN()
 		cmocka_unit_test(utf8_is_taken_as_such_and_said),
 		cmocka_unit_test(what_is_not_utf8_is_latin1_as_in_java),
 		cmocka_unit_test(a_byte_order_mark_is_skipped_and_said),
+		cmocka_unit_test(a_file_in_utf_16_is_read),
 		cmocka_unit_test(surrogate_pairs_become_one_character),
 		cmocka_unit_test(places_count_lines_and_characters),
 		cmocka_unit_test(a_bad_escape_is_named_by_line_and_column),

@@ -177,7 +177,7 @@ static void files_are_read_as_any_editor_saves_them(void **state)
 		"[profile\302\240a]\noperate\xc2\xa0=\xc2\xa0yes\xc2\xa0\ntint = \xe2\x80\x9cgreen\xe2\x80\x9d\n",
 		"# f\xfcr alle\n[profile a]\noperate = true\ntint = \"Green\" # x\n", "[profile a]\noperate=On\n\ttint\t=\tgreen\t\n",
 	};
-	char wide[256];
+	char wide[256] = "\xff\xfe";
 	struct config cf;
 
 	for (size_t i = 0; i <= sizeof(lines) / sizeof(lines[0]); i++) {
@@ -187,15 +187,19 @@ static void files_are_read_as_any_editor_saves_them(void **state)
 
 		err_init(&err);
 		for (size_t k = 0; k < n && i == sizeof(lines) / sizeof(lines[0]); k++) { /* UTF-16 */
-			wide[2 * k] = text[k];
-			wide[2 * k + 1] = '\0';
+			wide[2 * k + 2] = text[k];
+			wide[2 * k + 3] = '\0';
 		}
-		if (i == sizeof(lines) / sizeof(lines[0]) ? !config_parse(wide, 2 * n, "/etc/c", "a", &cf, &err) : !config_parse(text, n, "/etc/c", "a", &cf, &err))
+		if (i == sizeof(lines) / sizeof(lines[0]) ? !config_parse(wide, 2 * n + 2, "/etc/c", "a", &cf, &err) : !config_parse(text, n, "/etc/c", "a", &cf, &err))
 			fail_msg("%zu: %s", i, err.text);
 		assert_true(config_yes(config_find(&cf, "operate")));
 		assert_string_equal(config_find(&cf, "tint")->text, "green");
 		config_fini(&cf);
 	}
+	struct err unmarked = { 0 };
+
+	assert_false(config_parse(wide + 2, 2 * strlen(lines[0]), "/etc/c", "a", &cf, &unmarked));
+	assert_non_null(strstr(unmarked.text, "Save the file as UTF-8"));
 }
 
 /* ---- what is refused --------------------------------------------------------------------- */
@@ -234,7 +238,7 @@ static void a_complaint_says_line_and_column(void **state)
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
 		assert_refused(cases[i].text, cases[i].why);
-	assert_refused_n("[profile a]\nvi\0w = x\n", 20, NULL, "/etc/c: line 2, column 3: a control character");
+	assert_refused_n("[profile a]\nvi\0w = x\n", 20, NULL, "/etc/c: line 2, column 3: a zero byte. Save the file as UTF-8");
 }
 
 static void an_error_in_another_profile_is_one(void **state)

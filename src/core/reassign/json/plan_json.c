@@ -3,8 +3,11 @@
 #include "core/reassign/plan_json.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/array.h"
+#include "base/secret.h"
+#include "base/typed.h"
 #include "core/reassign/plan_goal.h"
 #include "plan_json_paste.h"
 #include "plan_json_reader.h"
@@ -302,11 +305,21 @@ static enum plan_text read_top(
 static enum plan_text read_text(struct plan *plan, const char *text, size_t n, enum plan_use use,
 	const struct format *format, struct plan *into)
 {
-	enum plan_text found;
+	enum plan_text found = PLAN_TEXT_UNREADABLE;
 	struct plan_reader rd;
+	struct secret decoded = { 0 };
+	bool has_bom = typed_decode(text, n, &decoded);
 
-	reader_init(&rd, plan, text, n);
-	found = plan_paste_find(plan, &rd.wk, use, format->example);
+	reader_init(&rd, plan, secret_reveal(&decoded), decoded.n);
+	if (has_bom)
+		reader_report(&rd, json_walk_place(&rd.wk), SEVERITY_WARNING, "byte-order-mark",
+			"The file begins with a byte order mark (BOM). kafops reads it, but "
+			"Kafka's tool needs plain UTF-8.");
+	if (memchr(secret_reveal(&decoded), '\0', decoded.n))
+		reader_report(&rd, json_walk_place(&rd.wk), SEVERITY_ERROR, "encoding",
+			"The file has zero bytes, as UTF-16 has. Save it as UTF-8.");
+	else
+		found = plan_paste_find(plan, &rd.wk, use, format->example);
 	rd.is_not_json = found == PLAN_TEXT_PLAN && plan_has_error(plan);
 	if (found == PLAN_TEXT_PLAN)
 		found = read_top(&rd, format, into);
@@ -318,6 +331,7 @@ static enum plan_text read_text(struct plan *plan, const char *text, size_t n, e
 		into->throttle = into->dir_throttle = 0;
 	}
 	reader_fini(&rd);
+	secret_fini(&decoded);
 	return found;
 }
 

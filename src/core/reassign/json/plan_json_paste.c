@@ -188,26 +188,6 @@ static void locate(const struct json_walk *wk, const char *p, struct plan_findin
 	finding->column = place.column;
 }
 
-static bool check_encoding(struct plan *plan, struct json_walk *wk)
-{
-	const struct plan_entry start = { .partition = -1, .line = 1, .column = 1 };
-	const char *p = wk->at, *end = wk->end;
-
-	if (starts(p, end, "\xff\xfe") || starts(p, end, "\xfe\xff") ||
-		(end - p >= 4 && !p[0] != !p[1] && !p[0] == !p[2] && !p[1] == !p[3])) {
-		plan_report(plan, &start, SEVERITY_ERROR, "encoding",
-			"The file is in UTF-16, which Kafka's tool can't read. Save it as UTF-8.");
-		return false;
-	}
-	if (starts(p, end, "\xef\xbb\xbf")) {
-		plan_report(plan, &start, SEVERITY_WARNING, "byte-order-mark",
-			"The file begins with a byte order mark (BOM). kafops ignores it, but "
-			"Kafka's tool refuses the file.");
-		wk->at = wk->counted = p + 3;
-	}
-	return true;
-}
-
 /*
  * Returns NULL for any other text. The names and words are those of Cruise Control's
  * OptimizationResult and ExecutionProposal.
@@ -360,8 +340,6 @@ enum plan_text plan_paste_find(
 	enum plan_text found;
 	struct pasted_output pa;
 
-	if (!check_encoding(plan, wk))
-		return PLAN_TEXT_UNREADABLE;
 	advice = cruise_control_advice(wk->at, wk->end);
 	if (advice) {
 		locate(wk, wk->at,
