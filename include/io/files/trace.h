@@ -2,8 +2,8 @@
 /*
  * Writes the event stream to a file and plays it back with its own clock.
  *
- * Format, JSON lines, version 3. The first line is the header:
- *   {"kafops_trace":3,"program":"kafops 1.4.0","started_at":"2026-...Z","zookeeper":"zk1:2181/kafka"}
+ * Format, JSON lines, version 4. The first line is the header:
+ *   {"kafops_trace":4,"program":"kafops 1.4.0","started_at":"2026-...Z","zookeeper":"zk1:2181/kafka"}
  * then one line an event, "t" being milliseconds since started_at:
  *   {"t":12,"ev":"znode","epoch":1,"path":"/brokers/ids/3","rc":"ok","data":"{...}","stat":{...}}
  *   {"t":12,"ev":"children","epoch":1,"path":"/brokers/topics","rc":"ok","children":["a"],"stat":{...}}
@@ -34,6 +34,8 @@
  * "peer metadata" is an answer that kafops has only compared with another broker's, or has rejected as old.
  * Version 3 adds "release_match" (exact or beyond), "metadata_level" and "other_server" to a link line, and ApiVersions 4.
  * Without "release_match", the broker may run a later release than "least_version".
+ * Version 4 explains each "error", so that a replay doesn't depend on its words. A conn line has "cause". A link line has
+ * the list "causes", "reason_at" (see link_info), and "via" if that is true.
  * Thread: UI thread.
  */
 #ifndef IO_FILES_TRACE_H

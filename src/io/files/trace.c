@@ -198,7 +198,7 @@ static struct event *read_conn(const json_t *obj, const struct when *w, struct e
 {
 	struct conn_info ci = { .latency = -1 };
 	int64_t age = -1;
-	size_t state, loss;
+	size_t state, loss, cause;
 
 	if (!trace_need_word(obj, "state", trace_state_words, TRACE_N_WORDS(trace_state_words), &state, err) ||
 	    !trace_need_word(obj, "loss", trace_loss_words, TRACE_N_WORDS(trace_loss_words), &loss, err) ||
@@ -216,7 +216,12 @@ static struct event *read_conn(const json_t *obj, const struct when *w, struct e
 	ci.readonly_server = json_is_true(json_object_get(obj, "readonly_server"));
 	if (age >= 0)
 		ci.last_answer.ms = age < w->seen.ms ? w->seen.ms - age : 1;
-	wording_explain_conn(&ci);
+	if (!json_object_get(obj, "cause"))
+		wording_explain_conn(&ci);
+	else if (trace_need_word(obj, "cause", trace_cause_words, TRACE_N_WORDS(trace_cause_words), &cause, err))
+		ci.cause = (uint8_t)cause;
+	else
+		return NULL;
 	return event_conn(w->epoch, w->seen, w->wall, &ci);
 }
 

@@ -21,6 +21,12 @@ static const char *const match_words[] = {
 	[RELEASE_AT_LEAST] = "at least", [RELEASE_EXACT] = "exact", [RELEASE_BEYOND] = "beyond"
 };
 
+/* In the order of the bits of enum err_cause. */
+static const char *const cause_words[] = {
+	"connection", "time limit", "tunnel closed", "untrusted", "wrong host", "client certificate",
+	"token command", "login refused", "login paused", "file limit"
+};
+
 /* ---- writing ------------------------------------------------------------------------- */
 
 static void put_link(json_t *obj, const struct event *ev)
@@ -48,6 +54,15 @@ static void put_link(json_t *obj, const struct event *ev)
 		json_put(obj, "map", json_text(map_words[li->map]));
 	json_put(obj, "address", json_text(li->address));
 	json_put(obj, "error", json_text(li->error));
+	json_put(obj, "reason_at", json_integer(li->reason_at));
+	if (li->has_via)
+		json_put(obj, "via", json_true());
+	json_t *causes = json_array();
+
+	for (size_t bit = 0; bit < TRACE_N_WORDS(cause_words); bit++)
+		if (li->causes & 1u << bit)
+			json_push(causes, json_text(cause_words[bit]));
+	json_put(obj, "causes", causes);
 }
 
 void trace_brokers_put(json_t *obj, const struct event *ev)
@@ -76,6 +91,27 @@ static bool get_cut(const json_t *obj, const char *key, char *out, size_t size, 
 		return false;
 	if (!str_copy(out, size, s))
 		out[size - 1] = '\0';
+	return true;
+}
+
+/* Skips a cause that a newer version has added. */
+static bool read_causes(const json_t *obj, struct link_info *li, struct err *err)
+{
+	json_t *causes = NULL;
+	int64_t reason_at = 0;
+
+	if (!json_opt_arr(obj, "causes", &causes, err) || !json_opt_i64(obj, "reason_at", 0, UINT8_MAX, &reason_at, err))
+		return false;
+	if (!causes) {
+		wording_explain_link(li);
+		return true;
+	}
+	li->reason_at = (uint8_t)strnlen(li->error, (size_t)reason_at);
+	li->has_via = json_is_true(json_object_get(obj, "via"));
+	for (size_t i = 0; i < json_array_size(causes); i++)
+		for (size_t bit = 0; bit < TRACE_N_WORDS(cause_words); bit++)
+			if (str_same(json_string_value(json_array_get(causes, i)), cause_words[bit]))
+				li->causes |= (uint16_t)(1u << bit);
 	return true;
 }
 
@@ -108,7 +144,8 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 			li.step = (uint8_t)step;
 	if (age >= 0)
 		li.last_answer.ms = age < seen.ms ? seen.ms - age : 1;
-	wording_explain_link(&li);
+	if (!read_causes(obj, &li, err))
+		return NULL;
 	return event_link(broker, &li, seen, wall);
 }
 

@@ -9,7 +9,7 @@
 #include "base/units.h"
 #include "io/polls/read.h"
 
-enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 3 };
+enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 4 };
 
 /* A day of a busy cluster has a tenth of this. */
 #define TRACE_FILE_MAX_BYTES ((int64_t)4 * 1024 * 1024 * 1024)
@@ -22,6 +22,10 @@ static const char *const trace_state_words[] = {
 };
 static const char *const trace_loss_words[] = {
 	[CONN_LOSS_NONE] = "none", [CONN_LOSS_DROPPED] = "dropped", [CONN_LOSS_EXPIRED] = "expired", [CONN_LOSS_AUTH] = "auth"
+};
+static const char *const trace_cause_words[] = {
+	[CONN_CAUSE_OTHER] = "other", [CONN_CAUSE_NAME] = "name", [CONN_CAUSE_REFUSED] = "refused",
+	[CONN_CAUSE_UNREACHABLE] = "unreachable", [CONN_CAUSE_OTHER_SERVICE] = "other service", [CONN_CAUSE_CLOSED] = "closed"
 };
 static const char *const trace_link_words[] = {
 	[LINK_NONE] = "none", [LINK_CONNECTING] = "connecting", [LINK_UP] = "up", [LINK_FAILED] = "failed"

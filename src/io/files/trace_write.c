@@ -82,8 +82,10 @@ static void put_conn(json_t *obj, const struct event *ev)
 	char id[32];
 
 	assert(ci->state < TRACE_N_WORDS(trace_state_words) && ci->loss < TRACE_N_WORDS(trace_loss_words));
+	static_assert(TRACE_N_WORDS(trace_cause_words) == CONN_CAUSES);
 	json_put(obj, "state", json_text(trace_state_words[ci->state]));
 	json_put(obj, "loss", json_text(trace_loss_words[ci->loss]));
+	json_put(obj, "cause", json_text(trace_cause_words[ci->cause]));
 	json_put(obj, "readonly_server", json_boolean(ci->readonly_server));
 	json_put(obj, "tries", json_integer(ci->tries));
 	/* An age, as monotonic times mean nothing to another run. */

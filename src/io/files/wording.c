@@ -59,7 +59,6 @@ void wording_explain_link(struct link_info *link)
 
 	link->reason_at = (uint8_t)(reason - error);
 	link->has_via = via && via < reason;
-	/* Only kafops info reads the other causes, and it doesn't replay. */
 	link->causes = strstr(error, "Next login in") ? BECAUSE_LOGIN_PAUSED : 0;
 	if (strstr(error, "too many open files"))
 		link->causes |= BECAUSE_FILE_LIMIT;

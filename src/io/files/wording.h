@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Finds the causes of texts in traces and in the deletion memory, whose formats have only the text.
- * If you reword such a text, add the new words to wording.c and keep the old ones.
+ * Finds the causes of texts in the deletion memory, and in traces up to version 3. These formats
+ * have only the text.
  */
 #ifndef IO_FILES_WORDING_H
 #define IO_FILES_WORDING_H
@@ -12,7 +12,7 @@ struct link_info;
 /* These two set the members that describe `error`. */
 void wording_explain_conn(struct conn_info *conn);
 void wording_explain_link(struct link_info *link);
-/* For history_attempt.why. */
+/* For history_attempt.why. If you reword such a text, add the new words here and keep the old ones. */
 bool wording_blames_broker(const char *why);
 
 #endif

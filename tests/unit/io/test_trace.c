@@ -396,6 +396,20 @@ static void connection_comes_back_with_every_field(void **state)
 	trace_free(&tr);
 }
 
+static void the_cause_of_an_error_does_not_depend_on_its_words(void **state)
+{
+	struct conn_info ci = { .state = CONN_CONNECTING, .cause = CONN_CAUSE_NAME, .error = "refused.example is unknown" };
+	struct trace_writer *tw = create();
+
+	write_event(tw, event_conn(1, mono_at(100), wall_at(100), &ci));
+	struct trace *tr = reopen(&tw);
+	struct event *ev = trace_event(tr, 0);
+
+	assert_int_equal(ev->u.conn->cause, CONN_CAUSE_NAME);
+	event_free(&ev);
+	trace_free(&tr);
+}
+
 static void progress_loaded_and_root_come_back(void **state)
 {
 	struct trace_writer *tw = create();
@@ -532,7 +546,7 @@ static void what_is_no_trace_is_refused(void **state)
 		{ "root:x:0:0\n", "this is not a kafops trace" },
 		{ "{\"a\":1}\n", "not a kafops trace" },
 		{ "hello\n", "line 1" },
-		{ "{\"kafops_trace\":4,\"started_at\":\"2026-01-02T03:04:05Z\"}\n", "version 4" },
+		{ "{\"kafops_trace\":5,\"started_at\":\"2026-01-02T03:04:05Z\"}\n", "version 5" },
 		{ "{\"kafops_trace\":1,\"started_at\":\"yesterday\"}\n", "started_at" },
 		{ "{\"kafops_trace\":1}\n", "started_at" },
 	};
@@ -656,6 +670,7 @@ UNIT_MAIN()
 		cmocka_unit_test(bytes_that_are_no_text_come_back),
 		cmocka_unit_test(empty_and_null_data_are_not_mixed_up_with_failure),
 		cmocka_unit_test(connection_comes_back_with_every_field),
+		cmocka_unit_test(the_cause_of_an_error_does_not_depend_on_its_words),
 		cmocka_unit_test(progress_loaded_and_root_come_back),
 		cmocka_unit_test(times_never_go_back),
 		cmocka_unit_test(torn_last_line_is_tolerated),

@@ -238,6 +238,18 @@ static void a_connection_comes_back_with_every_field(void **state)
 	event_free(&ev);
 }
 
+static void the_causes_of_an_error_do_not_depend_on_its_words(void **state)
+{
+	struct link_info li = { .state = LINK_FAILED, .error = "far away, no files", .reason_at = 10, .has_via = true,
+		.causes = BECAUSE_TIME_LIMIT | BECAUSE_LOGIN_REFUSED | BECAUSE_FILE_LIMIT };
+	struct event *ev = and_back(event_link(3, &li, mono_at(100), wall_at(100)));
+
+	assert_string_equal(ev->u.link->error + ev->u.link->reason_at, "no files");
+	assert_true(ev->u.link->has_via);
+	assert_int_equal(ev->u.link->causes, li.causes);
+	event_free(&ev);
+}
+
 static void an_answer_too_large_for_a_line_is_told_as_lost(void **state)
 {
 	struct event *ev = answer(WIRE_METADATA, 5, 1, true, METADATA_V5);
@@ -324,6 +336,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_broker_that_lacks_a_read_of_a_round_stays_reachable),
 		cmocka_unit_test(the_end_of_the_first_round_comes_back),
 		cmocka_unit_test(a_connection_comes_back_with_every_field),
+		cmocka_unit_test(the_causes_of_an_error_do_not_depend_on_its_words),
 		cmocka_unit_test(an_answer_too_large_for_a_line_is_told_as_lost),
 		cmocka_unit_test(the_largest_answer_that_is_kept_can_be_read_again),
 		cmocka_unit_test(bad_lines_are_named_and_unknown_apis_are_skipped),
