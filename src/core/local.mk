@@ -127,6 +127,7 @@ libcore_a_SOURCES = \
 	include/core/run/aftermath.h \
 	include/core/run/alarm.h \
 	include/core/run/driver.h \
+	include/core/run/driver/drive.h \
 	include/core/run/part.h \
 	include/core/run/reversal.h \
 	include/core/run/run.h \
@@ -454,30 +455,21 @@ libcore_a_SOURCES = \
 	src/core/run/checks/run_layout.c \
 	src/core/run/checks/unmet.c \
 	src/core/run/driver/backlog.c \
-	src/core/run/driver/barrier.c \
-	src/core/run/driver/barrier.h \
 	src/core/run/driver/budget.c \
 	src/core/run/driver/dirs.c \
 	src/core/run/driver/drive.c \
-	src/core/run/driver/drive.h \
 	src/core/run/driver/driver.c \
 	src/core/run/driver/early_election.c \
 	src/core/run/driver/follow.c \
 	src/core/run/driver/gates.c \
 	src/core/run/driver/limits.c \
-	src/core/run/driver/lists.c \
 	src/core/run/driver/load.c \
-	src/core/run/driver/measure.c \
 	src/core/run/driver/needs.c \
 	src/core/run/driver/orders.c \
-	src/core/run/driver/outflow.c \
-	src/core/run/driver/pace.c \
-	src/core/run/driver/rates.c \
 	src/core/run/driver/recheck.c \
 	src/core/run/driver/requests.c \
 	src/core/run/driver/schedule.c \
 	src/core/run/driver/schedule.h \
-	src/core/run/driver/settings.c \
 	src/core/run/driver/stuck.c \
 	src/core/run/driver/watch.c \
 	src/core/run/file/run_format.h \
@@ -489,6 +481,14 @@ libcore_a_SOURCES = \
 	src/core/run/run_counts.c \
 	src/core/run/run_list.c \
 	src/core/run/shares.c \
+	src/core/run/throttling/barrier.c \
+	src/core/run/throttling/barrier.h \
+	src/core/run/throttling/lists.c \
+	src/core/run/throttling/measure.c \
+	src/core/run/throttling/outflow.c \
+	src/core/run/throttling/pace.c \
+	src/core/run/throttling/rates.c \
+	src/core/run/throttling/settings.c \
 	src/core/select/choice.c \
 	src/core/select/choice_text.c \
 	src/core/select/preview.c \

@@ -73,7 +73,7 @@ enum event_kind {
 
 /* In EV_BROKER_SETTINGS, rates are listed only if they are set on the broker itself. Up to 2.5.0 their value is hidden. */
 #define SETTING_HIDDEN "(hidden)"
-/* A made-up setting of a broker, hidden too. core/run/driver/barrier.c sets and deletes it. */
+/* A made-up setting of a broker, hidden too. core/run/throttling/barrier.c sets and deletes it. */
 #define SETTING_BARRIER "kafops.barrier"
 
 enum link_state { LINK_NONE = 0, LINK_CONNECTING, LINK_UP, LINK_FAILED };

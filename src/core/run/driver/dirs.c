@@ -6,7 +6,7 @@
  */
 #include "base/minmax.h"
 #include "core/configs/retention.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum {
 	EPOCH_MS = 1000,  /* for the reassignment's last leader epoch to reach the brokers */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The bookkeeping that all files of the driver use. */
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 #include <string.h>
 

@@ -4,9 +4,9 @@
 
 #include "base/hash.h"
 #include "core/change/address_map.h"
+#include "core/run/driver/drive.h"
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle_advice.h"
-#include "drive.h"
 
 struct driver *driver_new(struct run *run)
 {

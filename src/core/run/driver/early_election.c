@@ -8,9 +8,9 @@
  * A cancel doesn't undo it, because each election can cost producers their last records.
  */
 #include "core/removal/succession.h"
+#include "core/run/driver/drive.h"
 #include "core/run/run_counts.h"
 #include "core/run/small.h"
-#include "drive.h"
 
 enum { OFFSETS_MS = 30000 }; /* the wait for the offsets of a replica that is smaller */
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares one partition of a run with the cluster, and decides which request it needs. */
 #include "core/configs/owners.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 const char *follow_require(struct task *task, enum task_need need)
 {

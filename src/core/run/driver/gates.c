@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Decides whether the cluster can take another partition of a run. */
 #include "core/cluster/health.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum { UNHEALTHY = PT_UNDER | PT_UNDER_MIN };
 

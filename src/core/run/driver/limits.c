@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Records in the run that it waits at a limit which only a person can lift. */
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum {
 	FREED_WITHIN_MS = 90000, /* a broker deletes a moved replica after a minute */

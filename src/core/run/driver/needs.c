@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Declares what a run needs. */
+#include "core/run/driver/drive.h"
 #include "core/throttles/lag_limit.h"
-#include "drive.h"
 
 enum { MARKS_AGE_MS = 60000, SCAN_MS = 1000, FIRST_SAMPLE_MS = 1000, LAST_SAMPLES_MS = 2000 };
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Records the operator's orders in the run. The next steps carry them out. */
+#include "core/run/driver/drive.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "core/throttles/throttle_advice.h"
-#include "drive.h"
 
 static void set_mode(struct driver *dr, enum run_mode mode, const char *text)
 {

@@ -5,7 +5,7 @@
  */
 #include "core/removal/leader_outage.h"
 #include "core/removal/newcomer.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum {
 	SETTINGS_AGE_MS = 5000,  /* during a copy, older settings are read again */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns what the partitions need into commands, and takes their outcomes. */
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum { POLL_MS = 5000 }; /* of the controller's reassignments */
 

@@ -3,9 +3,9 @@
 #ifndef CORE_RUN_DRIVER_SCHEDULE_H
 #define CORE_RUN_DRIVER_SCHEDULE_H
 
+#include "core/run/driver/drive.h"
 #include "core/run/small.h"
 #include "core/traffic/answers.h"
-#include "drive.h"
 
 #define AHEAD_OF_THROTTLE "The copies are ahead of the throttle, so the next partition waits."
 

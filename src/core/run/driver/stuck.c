@@ -7,7 +7,7 @@
  */
 #include "core/cluster/health.h"
 #include "core/moves/moves.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum {
 	REVIEW_MS = 5000,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Records whether partitions were offline or under min ISR during a run, and the gaps in that. */
 #include "core/cluster/health.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum {
 	GAP_MS = 5000,  /* between two steps; a longer time counts as not watched */

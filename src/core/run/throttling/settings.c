@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Tracks the writes of rates and lists, because the facts show each write late. */
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 struct setting_memo *setting_memo(
 	struct driver *dr, const char *topic, int32_t broker, const char *setting)

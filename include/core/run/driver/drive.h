@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files of the driver share. Nothing here is saved: it can be lost at any moment. */
+/*
+ * What the files of core/run/driver and core/run/throttling share. Nothing here is saved: it can be
+ * lost at any moment.
+ */
 #ifndef CORE_RUN_DRIVER_DRIVE_H
 #define CORE_RUN_DRIVER_DRIVE_H
 

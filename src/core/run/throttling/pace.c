@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "core/groups/readers.h"
+#include "core/run/driver/drive.h"
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle_advice.h"
-#include "drive.h"
 
 enum {
 	PACE_STEP_MS = 20000, /* a new rate needs a quota window, and then a sample of the lag */

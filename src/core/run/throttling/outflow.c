@@ -5,8 +5,8 @@
  * Kafka limits only the targets, and whole fetches can put each of them above its share. No target
  * exceeds the throttle then, but their leader does. So the shares fall while the leader is ahead.
  */
+#include "core/run/driver/drive.h"
 #include "core/run/run_counts.h"
-#include "drive.h"
 
 enum {
 	SILENT_MS = 30000,  /* a target with an older report isn't waited for */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What rates.c and barrier.c share. */
-#ifndef CORE_RUN_DRIVER_BARRIER_H
-#define CORE_RUN_DRIVER_BARRIER_H
+#ifndef CORE_RUN_THROTTLING_BARRIER_H
+#define CORE_RUN_THROTTLING_BARRIER_H
 
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 /* One rate of one broker, in this step. */
 struct rate_view {

@@ -6,7 +6,7 @@
  */
 #include "core/cluster/health.h"
 #include "core/configs/owners.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 struct list_entries {
 	struct replica_name *v;

@@ -7,7 +7,7 @@
  */
 #include "core/configs/owners.h"
 #include "core/rates/rates.h"
-#include "drive.h"
+#include "core/run/driver/drive.h"
 
 enum {
 	WINDOW_MS = 30000, /* of copying: for the peak, and for a trial */
