@@ -12,7 +12,8 @@ enum { REQUEST_TIMEOUT_MS = 15000, QUOTA_WAIT_LEAST_MS = 1000 };
 
 static struct strbuf *message(struct gate *g, bool is_bad)
 {
-	strbuf_put(&g->message, g->message.len > 0 ? "; " : "");
+	if (g->message.len > 0)
+		strbuf_put(&g->message, g->message.s[g->message.len - 1] == '.' ? " " : "; ");
 	g->is_bad |= is_bad;
 	return &g->message;
 }

@@ -585,6 +585,17 @@ static void an_outcome_that_is_not_known_stops_the_rest(void **state)
 	world_free(w);
 }
 
+static void no_semicolon_follows_a_whole_sentence(void **state)
+{
+	struct world *w = world_of_five(2);
+
+	must_send(w);
+	gate_stop_because(w->g, "The brokers lag.");
+	assert_true(answer(w, OUTCOME_UNKNOWN, 0, "the connection was lost"));
+	assert_has(message(w, true), "The brokers lag. OUTCOME UNKNOWN");
+	world_free(w);
+}
+
 static void look(struct world *w)
 {
 	gate_update(w->g, NULL);
@@ -1081,6 +1092,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_stop_ends_the_wait_for_the_quota_at_once),
 		cmocka_unit_test(an_operator_stops_between_two_groups),
 		cmocka_unit_test(an_outcome_that_is_not_known_stops_the_rest),
+		cmocka_unit_test(no_semicolon_follows_a_whole_sentence),
 		cmocka_unit_test(without_an_answer_the_marker_or_the_missing_topic_is_the_outcome),
 		cmocka_unit_test(an_outcome_that_zookeeper_shows_lets_the_rest_go_on),
 		cmocka_unit_test(old_facts_are_no_outcome),
