@@ -34,7 +34,9 @@ start()
     runner=$!
     poll is_copying $(($# - 1))
     # As after Kafka's start. A lower epoch in another topic would look like an old cache.
-    given "{topics: ($(moving) | map({(.): {partitions: {\"0\": {epoch: 1}}}}) | add)}"
+    for topic in "${@:2}"; do
+        given "{topics: {$topic: {partitions: {\"0\": {epoch: 1}}}}}"
+    done
 }
 # arrive LEADER REPLICAS SETTINGS: ends each move, and changes broker 2 at the same moment.
 arrive()

@@ -56,4 +56,22 @@ ok '... and has the count of the rest' warns "run the command with: --expect-cou
 catch_up
 ok '... which the events have too' grep -q "delete-topics: $((20 - sent)) topics refused or not sent" <(alone events)
 is 'that count deletes the rest' "$(delete_all c $((20 - sent)))" "0 $((20 - sent))"
+
+# goes_on REQUEST ARGUMENT...: the caches stop at the first of several requests, until the command waits.
+goes_on()
+{
+    inject "{request: \"$1\", times: 1, then: {brokers: {\"*\": {frozen: true}}}}"
+    inject "{request: \"$1\", delay: 2}"
+    forget_requests
+    alone "${@:2}" "${profile[@]}" --topic 'd.*' --operate --execute >"$scratch/answer.log" 2>&1 &
+    local changing=$!
+    ok "$2 waits for brokers that lag" poll warns 'Waiting for current data: '
+    catch_up
+    wait "$changing"
+    is '... and then goes on to its end' "$? $(grep -cE '^d[0-9]+ .* (set|elected)' "$scratch/answer.log")" '0 1501'
+}
+given '{topics: ([range(1501) | {key: "d\(.)", value: {partitions: {"0": {replicas: [1, 2], leader: 2}}}}] | from_entries)}'
+given '{topic_defaults: {note: ""}}'
+goes_on alter-configs configs --add-config note=z --expect-count 1501
+goes_on elect elect
 done_testing
