@@ -135,9 +135,11 @@ confirm_at_once()
 }
 exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
 terminals_stop
+# A write between the two answers would start the questions again.
+kill -STOP "$producer"
 confirm_at_once team.busy
-# The check can end before the next look. tests/peer/305-*.sh holds it open.
-ok 'Enter waits for the check for writes' screen_has -E 'Checking for writes before sending|Nothing was sent'
+ok 'Enter waits for the check for writes' screen_has 'Checking for writes before sending'
+kill -CONT "$producer"
 confirm_at_once other.quiet
 ok '... then deletes a quiet topic' poll eval '! exists other.quiet'
 is '... and the journal has the result' "$(journal '[.items[].findings[]?.kind | select(test("writes"))] | join(" ")')" no-writes
