@@ -40,8 +40,9 @@ static bool utf8_is_plain_ascii(unsigned char c)
 
 size_t utf8_decode(const char *s, size_t n, int32_t *cp)
 {
-	ucs4_t decoded;
-	int length = u8_mbtoucr(&decoded, (const uint8_t *)s, n);
+	ucs4_t decoded = (uint8_t)s[0];
+	/* Nearly all text is ASCII, and a call into a shared library is slow. */
+	int length = decoded < 0x80 ? 1 : u8_mbtoucr(&decoded, (const uint8_t *)s, n);
 
 	*cp = length > 0 ? (int32_t)decoded : -1;
 	return length > 0 ? (size_t)length : 1;
