@@ -25,7 +25,7 @@ struct reader_loss {
 	const char *group;
 	int64_t lost;      /* removed before the group has read them */
 	int64_t missed;    /* with auto.offset.reset=latest; includes `lost` */
-	struct ids losing; /* the partitions in which it loses records */
+	struct ids losing; /* the partitions in which it loses records, sorted */
 	/* Partitions whose start can pass the commit, and those without a commit inside the log. */
 	struct ids passed, outside;
 	bool has_members;
@@ -85,8 +85,16 @@ struct next_step;
 void query_removal(struct next_step *ns, const struct need *need);
 void query_expiry(struct next_step *ns, const struct topic *tp, int32_t partition, dur_ms limit);
 void query_first_records(struct next_step *ns, const struct need *need);
-/* The edits may remove a record that this reader hasn't read. */
-bool removal_may_reach(
-	const struct next_step *ns, struct config_edits all, const struct group_partition *pa);
+
+/* Which records the edits of one topic can remove. A group's next partition often has that topic. */
+struct removal_reach {
+	const struct config_edit *edit; /* the topic's first; NULL: nothing is known yet */
+	bool is_possible, has_new_records;
+	int64_t cutoff;
+};
+
+/* The edits may remove a record that this reader hasn't read. `reach` is valid during one step. */
+bool removal_may_reach(const struct next_step *ns, struct config_edits all,
+	const struct group_partition *pa, struct removal_reach *reach);
 
 #endif

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/planfile.h"
+#include "base/array.h"
 #include "base/secret.h"
 #include "base/typed.h"
 #include "batch/change.h"
@@ -124,8 +125,9 @@ static json_t *losing_groups(const struct command_item *it)
 
 	for (size_t i = 0; it->removal && i < it->removal->n_readers; i++) {
 		const struct reader_loss *loss = &it->removal->readers[i];
+		size_t at = lower_bound(k, loss->losing.n, loss->losing.v[k] < it->partition);
 
-		if (ids_has(loss->losing.v, loss->losing.n, it->partition))
+		if (at < loss->losing.n && loss->losing.v[at] == it->partition)
 			json_push(groups, json_text(loss->group));
 	}
 	return groups;

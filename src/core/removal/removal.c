@@ -31,6 +31,7 @@ struct removal_rule {
 	struct retention present; /* before the edits */
 	struct retention_limits limits;
 	int64_t largest_batch, segment_bytes, segment_ms, min_isr;
+	dur_ms until_check; /* of retention, on the slowest broker */
 };
 
 struct config_change {
@@ -134,11 +135,21 @@ static struct retention present_retention(const struct config_change *ch)
 	return re;
 }
 
+static dur_ms until_check(const struct cluster *cl)
+{
+	dur_ms longest = cl->n_brokers > 0 ? 0 : retention_check_interval(NULL);
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up)
+			longest = dur_longer(longest, retention_check_interval(cl->brokers[i]));
+	return longest;
+}
+
 static struct removal_rule rule_of(const struct cluster *cl, struct config_edits edits)
 {
 	struct config_change ch = { cl, described_find(cl, edits.v->topic), edits };
 	const struct topic *tp = cluster_topic_find(cl, edits.v->topic);
-	struct removal_rule rule = { 0 };
+	struct removal_rule rule = { .until_check = until_check(cl) };
 
 	if (!ch.dt || !tp)
 		return rule;
@@ -170,20 +181,10 @@ static struct removal_rule rule_of(const struct cluster *cl, struct config_edits
 
 /* ---- the step ---- */
 
-static dur_ms until_check(const struct cluster *cl)
-{
-	dur_ms longest = cl->n_brokers > 0 ? 0 : retention_check_interval(NULL);
-
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (cl->brokers[i]->up)
-			longest = dur_longer(longest, retention_check_interval(cl->brokers[i]));
-	return longest;
-}
-
 /* Retention deletes the records before this time. 0: none. */
 static int64_t cutoff_of(const struct cluster *cl, const struct removal_rule *rule)
 {
-	int64_t check = cl->traffic->begun.ms + until_check(cl) + SENDING_MS;
+	int64_t check = cl->traffic->begun.ms + rule->until_check + SENDING_MS;
 
 	return rule->limits.ms < check ? check - rule->limits.ms : 0;
 }
@@ -262,19 +263,26 @@ void query_first_records(struct next_step *ns, const struct need *need)
 	}
 }
 
-bool removal_may_reach(
-	const struct next_step *ns, struct config_edits all, const struct group_partition *pa)
+bool removal_may_reach(const struct next_step *ns, struct config_edits all,
+	const struct group_partition *pa, struct removal_reach *reach)
 {
 	const char *topic = pa->log->topic;
 	size_t at = lower_bound(i, all.n, topic_name_cmp(all.v[i].topic, topic) < 0);
 
 	if (at == all.n || !str_same(all.v[at].topic, topic))
 		return false;
-	struct removal_rule rule = rule_of(ns->cl, config_edits_from(all, at));
-	bool is_spared = !removes_new_records(ns->cl, &rule) &&
-		is_kept_by_time(pa->log, pa->incoming, cutoff_of(ns->cl, &rule));
+	if (reach->edit != &all.v[at]) {
+		struct removal_rule rule = rule_of(ns->cl, config_edits_from(all, at));
 
-	return rule.is_possible && !is_spared;
+		*reach = (struct removal_reach){ .edit = &all.v[at],
+			.is_possible = rule.is_possible,
+			.has_new_records = removes_new_records(ns->cl, &rule),
+			.cutoff = cutoff_of(ns->cl, &rule) };
+	}
+	bool is_spared =
+		!reach->has_new_records && is_kept_by_time(pa->log, pa->incoming, reach->cutoff);
+
+	return reach->is_possible && !is_spared;
 }
 
 /* ---- the forecast ---- */
@@ -347,7 +355,7 @@ static bool cut_of(const struct cluster *cl, const struct removal_rule *rule,
 {
 	int64_t cutoff = cutoff_of(cl, rule), now = cl->traffic->begun.ms;
 	int64_t n = log->range.end - log->range.start;
-	int64_t n_new = most_written(cl->traffic, log, until_check(cl) + SENDING_MS);
+	int64_t n_new = most_written(cl->traffic, log, rule->until_check + SENDING_MS);
 
 	if (log->range.start < 0 || n < 0 || log->error != 0)
 		return false;
@@ -420,13 +428,14 @@ static bool is_far_past(int64_t value, int64_t limit, int64_t segment, double un
 		(double)value > 2 * ((double)limit + (double)segment + until_next);
 }
 
-static bool is_overdue(const struct cluster *cl, const struct retention *re,
+static bool is_overdue(const struct cluster *cl, const struct removal_rule *rule,
 	const struct partition *pt, const struct partition_log *log)
 {
+	const struct retention *re = &rule->present;
 	const struct time_probe *first = log_probe_at(log, 0);
 	bool is_dated = first && first->offset >= 0 && first->timestamp > 0;
 	dur_ms age = is_dated ? cl->traffic->begun.ms - first->timestamp : 0;
-	double n_new = (double)most_written(cl->traffic, log, until_check(cl));
+	double n_new = (double)most_written(cl->traffic, log, rule->until_check);
 	double new_share = n_new / (double)larger(log->range.end - log->range.start, 1);
 
 	for (size_t i = 0; i < pt->n_replicas; i++) {
@@ -436,7 +445,7 @@ static bool is_overdue(const struct cluster *cl, const struct retention *re,
 			return true;
 	}
 	return !re->compacts &&
-		is_far_past(age, re->all.ms, re->segment_ms, (double)until_check(cl));
+		is_far_past(age, re->all.ms, re->segment_ms, (double)rule->until_check);
 }
 
 /* A search from time 0 passes over undated records, but also over the gaps of compaction. */
@@ -466,7 +475,7 @@ static void add_blockers(struct removal *out, const struct cluster *cl,
 		is[RETENTION_UNDATED] = begins_undated(rule, log);
 	}
 	if (future_record(cl, rule, log) < 0 && !is[RETENTION_DIR_MOVE])
-		is[RETENTION_OVERDUE] = is_overdue(cl, &rule->present, pt, log);
+		is[RETENTION_OVERDUE] = is_overdue(cl, rule, pt, log);
 	for (size_t i = 0; i < RETENTION_BLOCKERS; i++) {
 		out->n_blocked[i] += is[i];
 		if (is[i])
@@ -494,7 +503,7 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits,
 
 	if (!tp || !rule.is_possible)
 		return (struct removal){ 0 };
-	struct removal out = { true, rule.why_all, .within = until_check(cl),
+	struct removal out = { true, rule.why_all, .within = rule.until_check,
 		.bytes = rule.is_tiered ? -1 : 0, .peak = rule.is_tiered ? -1 : 0 };
 	int64_t *kept_from = mem_array(tp->n_parts + 1, sizeof(*kept_from));
 

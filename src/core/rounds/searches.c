@@ -106,26 +106,26 @@ struct record_candidates {
 	size_t n, cap;
 };
 
-static bool is_at_risk(
-	const struct next_step *ns, const struct need *need, const struct group_partition *pa)
+static bool is_at_risk(const struct next_step *ns, const struct need *need,
+	const struct group_partition *pa, struct removal_reach *reach)
 {
 	const char *topic = pa->log->topic;
 	size_t at = lower_bound(i, need->n_topics, strcmp(need->topics[i], topic) < 0);
 
 	if (at < need->n_topics && strcmp(need->topics[at], topic) == 0)
 		return pa->log->incoming.end - start_of(pa) <= SMALL_LAG;
-	return removal_may_reach(ns, need->edits, pa);
+	return removal_may_reach(ns, need->edits, pa, reach);
 }
 
 static bool needs_record(const struct next_step *ns, const struct consumer_group *gr,
-	const struct group_partition *pa)
+	const struct group_partition *pa, struct removal_reach *reach)
 {
 	const struct need *need;
 
 	for (size_t at = 0; (need = need_next(ns->needs, NEED_NEXT_RECORDS, &at));) {
 		if (!need_has_group(need, gr->name))
 			continue;
-		if (!(need->facts & NEED_FORECAST) || is_at_risk(ns, need, pa))
+		if (!(need->facts & NEED_FORECAST) || is_at_risk(ns, need, pa, reach))
 			return true;
 	}
 	return false;
@@ -137,6 +137,7 @@ static void consider_group(
 {
 	unsigned facts = needs_of_group(ns->needs, gr->name);
 	int rank = needs_name_group(ns->needs, gr->name) ? 0 : 1 + (gr->n_members == 0);
+	struct removal_reach reach = { 0 };
 
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct group_partition *pa = &gr->parts[i];
@@ -152,7 +153,7 @@ static void consider_group(
 			continue;
 		bool is_standstill = (facts & NEED_STANDSTILLS) && stands_still(ns, gr, pa);
 
-		if (is_standstill || needs_record(ns, gr, pa))
+		if (is_standstill || needs_record(ns, gr, pa, &reach))
 			*array_push(candidates->v, candidates->n, candidates->cap) = one;
 	}
 }
