@@ -39,11 +39,12 @@ bool base64_read(struct strbuf *out, const char *s)
 {
 	size_t n = strlen(s), n_digits = strcspn(s, "= \t\r\n-");
 
-	/* OpenSSL would skip blanks, take = anywhere for a digit, and count the padding as bytes. */
+	/* OpenSSL skips blanks, takes = anywhere for a digit, and counts padding as bytes. */
 	if (n - n_digits > 2 || strspn(s + n_digits, "=") < n - n_digits)
 		return false;
 	char *bytes = mem_alloc(n + 1);
-	bool is_read = EVP_DecodeBlock((unsigned char *)bytes, (const unsigned char *)s, (int)n) >= 0;
+	bool is_read =
+		EVP_DecodeBlock((unsigned char *)bytes, (const unsigned char *)s, (int)n) >= 0;
 
 	if (is_read)
 		strbuf_putn(out, bytes, n_digits * 3 / 4);

@@ -138,7 +138,7 @@ terminals_stop
 # A write between the two answers would start the questions again.
 kill -STOP "$producer"
 confirm_at_once team.busy
-ok 'Enter waits for the check for writes' screen_has 'Checking for writes before sending'
+ok 'Enter waits for the check for writes' message_has 'Checking for writes before sending'
 kill -CONT "$producer"
 confirm_at_once other.quiet
 ok '... then deletes a quiet topic' poll eval '! exists other.quiet'

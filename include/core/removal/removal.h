@@ -86,7 +86,7 @@ void query_removal(struct next_step *ns, const struct need *need);
 void query_expiry(struct next_step *ns, const struct topic *tp, int32_t partition, dur_ms limit);
 void query_first_records(struct next_step *ns, const struct need *need);
 
-/* Which records the edits of one topic can remove. A group's next partition often has that topic. */
+/* What the edits of one topic can remove, kept for a group's next partition. */
 struct removal_reach {
 	const struct config_edit *edit; /* the topic's first; NULL: nothing is known yet */
 	bool is_possible, has_new_records;

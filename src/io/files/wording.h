@@ -12,7 +12,7 @@ struct link_info;
 /* These two set the members that describe `error`. */
 void wording_explain_conn(struct conn_info *conn);
 void wording_explain_link(struct link_info *link);
-/* For history_attempt.why. If you reword such a text, add the new words here and keep the old ones. */
+/* For history_attempt.why. If you reword such a text, keep its old words in wording.c too. */
 bool wording_blames_broker(const char *why);
 
 #endif

@@ -323,7 +323,8 @@ void forwarded_take_metadata(struct forwarded *fw, const struct metadata *md, mo
 	for (uint32_t i = 0; i < md->n_topics; i++)
 		for (uint32_t k = 0; k < md->topics[i].n_partitions; k++) {
 			const struct md_partition *mp = &md->topics[i].partitions[k];
-			const uint32_t state[] = { (uint32_t)mp->leader_epoch, mp->n_replicas, mp->n_isr };
+			const uint32_t state[] = { (uint32_t)mp->leader_epoch, mp->n_replicas,
+				mp->n_isr };
 
 			digest = hash_bytes(digest, state, sizeof(state));
 		}
