@@ -39,10 +39,6 @@ run_part()
     drains) bash "$here/drains.sh" all ;;
     clusters) AGAINST_PROGRAM=$KAFOPS compare clusters none ;; # its limits are multiples of one cluster's figures
     records) AGAINST_PROGRAM=$KAFOPS compare records none ;; # no release has the command
-    ssh) compare ssh ec9856a9 ;; # its limits are shares of that release's load
-    planner) compare planner bbf8009b ;; # its limits are multiples of that release's figures
-    trips) compare trips 4e71ef1e ;; # its limit is one more round trip than that release
-    caches) compare caches 4e71ef1e ;; # its limits are multiples of that release's figures
     *) compare "$1" "$release_commit" ;;
     esac
 }

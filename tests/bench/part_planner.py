@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The time and the memory of `kafops plan`, against release 1.2 and against Kafka's tool."""
+"""The time and the memory of `kafops plan`, against the release and against Kafka's tool."""
 
 import json
 import re
@@ -7,14 +7,7 @@ import subprocess
 
 from cluster import PLAN, SANDBOX, sandbox
 from turns import command_ms, command_usage, figure, peak_mb, pick, processor_ms, scripted_brokers, take_turns
-from verdict import OURS, Kind, Peer
-
-# That release evens out only bytes and the numbers of leaders.
-DRAIN = Kind("ms", limit=1.5, slack=2)
-BALANCE_TIME = Kind("ms", limit=8)
-TOPICS_TIME = Kind("ms", limit=6)
-BALANCE_MEMORY = Kind("MB", limit=1.6)
-SHOWN_TIME = Kind("ms")
+from verdict import MEMORY, OURS, TIME, Peer
 
 TOPICS = [f"bench-{number}" for number in range(80)]
 N_OLD_TOPICS = 48
@@ -37,7 +30,7 @@ def small_drain():
     with brokers_with(2000, 9) as brokers:
         samples = take_turns(21, lambda program: command_ms(
             plan_args(program, brokers.source, "--drain", 8), "bench-", 500))
-    return figure("`plan --drain`, 2,000 partitions", DRAIN, samples)
+    return figure("`plan --drain`, 2,000 partitions", TIME, samples)
 
 
 def large_goals():
@@ -49,10 +42,10 @@ def large_goals():
             "drain": plan_ms(program, "--drain", "8,11,14"),
             "topics": plan_ms(program, "--rebalance", "--topic", ".*")})
     drains, balances = pick(samples, "drain"), pick(samples, "topics")
-    yield figure("`plan --drain`", DRAIN, drains)
+    yield figure("`plan --drain`", TIME, drains)
     drain = Peer("a drain", limit=2, is_goal=True)
     balances[drain.name] = drains[OURS]
-    yield figure("`plan --rebalance --topic '.*'`", TOPICS_TIME, balances, drain)
+    yield figure("`plan --rebalance --topic '.*'`", TIME, balances, drain)
 
 
 def balance_usage(program, source):
@@ -64,8 +57,8 @@ def skewed_balance(n_partitions, n_brokers):
     with brokers_with(n_partitions, n_brokers, is_skewed=True) as brokers:
         samples = take_turns(5, lambda program: balance_usage(program, brokers.source))
     name = f"`plan --rebalance`, {n_partitions:,} partitions"
-    yield figure(f"{name}, processor time", BALANCE_TIME, pick(samples, "time"))
-    yield figure(f"{name}, peak memory", BALANCE_MEMORY, pick(samples, "memory"))
+    yield figure(f"{name}, processor time", TIME, pick(samples, "time"))
+    yield figure(f"{name}, peak memory", MEMORY, pick(samples, "memory"))
 
 
 def start_skewed_kafka():
@@ -93,7 +86,7 @@ def against_generate():
         return command_ms(plan_args(program, source, "--rebalance"), "bench-", 10)
 
     samples = take_turns(5, balance_ms, peers={tool.name: lambda: command_ms(generate, "bench-", 2000)})
-    return figure("`plan --rebalance`, KRaft", SHOWN_TIME, samples, tool)
+    return figure("`plan --rebalance`, KRaft", TIME, samples, tool)
 
 
 def figures():

@@ -3,7 +3,6 @@
 
 import contextlib
 import os
-from dataclasses import dataclass
 
 from load import CLUSTER, idle_loads
 from tap import note
@@ -21,16 +20,8 @@ ALARM_SPREAD_MAX = 1.5
 # The arguments, the columns and the rows of each process that must alarm.
 WATCHERS = {"wall": (["--view", "overview"], 160, 50), "topics": (["--view", "topics"], 80, 24),
             "recorder": (["events", "--watch"], 160, 50)}
-
-
-@dataclass
-class View:
-    key: str
-    most: float  # times the bytes of ec9856a9, without Metadata
-
-
-VIEWS = {"overview": View("1", 1.2), "topics": View("2", 1 / 3), "groups": View("0", 1 / 2),
-         "log dirs": View("6", 1 / 2), "Goal": View("7", 1 / 2)}
+VIEWS = {"overview": "1", "topics": "2", "groups": "0", "log dirs": "6", "Goal": "7"}
+BYTES_MAX = 1.2  # times those of the release, without Metadata
 
 
 def load_row(view, ours, release):
@@ -40,8 +31,8 @@ def load_row(view, ours, release):
     share = ours.without_metadata() / release.without_metadata()
     row = Row(f"Idle {view}, a minute", f"{number(ours.total())} MB", f"{share:.2f}")
     row.notes.append(f"{number(sum(ours.requests.values()))} requests")
-    if share > VIEWS[view].most:
-        row.failures.append(f"above {VIEWS[view].most:.2f} times the bytes of the release")
+    if share > BYTES_MAX:
+        row.failures.append(f"above {BYTES_MAX} times the bytes of the release")
     return row
 
 
@@ -99,6 +90,6 @@ def alarm_row():
 def figures():
     yield held_key_row()
     yield alarm_row()
-    loads = idle_loads({name: view.key for name, view in VIEWS.items()})
+    loads = idle_loads(VIEWS)
     for view in VIEWS:
         yield load_row(view, loads[view, OURS], loads[view, RELEASE])

@@ -23,7 +23,7 @@ IS_QUICK = bool(os.environ.get("LAYOUTS_QUICK"))
 SECONDS = 300  # for one plan
 # Exclusions and dead brokers put some limits out of any plan's reach.
 LEAST_HOLDING = {"plain": 0.95, "leaders": 0.95, "variants": 0.8}
-MOST_LEADER_CHANGES = 1.5  # times those of the release
+MOST_LEADER_CHANGES = 1.1  # times those of the release
 
 GROUPS = {"plain": generator.JOBS, "leaders": generator.LEADER_JOBS, "variants": generator.VARIANTS}
 EXTRAS = ("examples", "comparison")

@@ -26,8 +26,7 @@ at_once=${LAYOUTS_AT_ONCE:-2}
 if [ "$release" = none ]; then
     release=
 elif [ -z "$release" ]; then
-    # The last planner that balanced only bytes and the numbers of leaders.
-    release=$(program_of bbf8009b) || bail_out "can't build bbf8009b"
+    release=$(program_of "$release_commit") || bail_out "can't build $release_commit"
 fi
 
 if [[ $only == *comparison* ]]; then
