@@ -11,7 +11,7 @@ struct strbuf;
 
 #define BASE64_SIZE(n) (((n) + 2) / 3 * 4 + 1)
 
-/* The alphabet for URLs, without padding. `out` has BASE64_SIZE(n) bytes, and is returned. */
+/* The alphabet for URLs, without padding. Returns `out`, which needs BASE64_SIZE(n) bytes. */
 char *base64_url(char *out, const void *bytes, size_t n);
 /* Appends the standard form, with padding. */
 void base64_write(struct strbuf *out, const void *bytes, size_t n);

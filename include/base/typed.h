@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct err;
 struct secret;
 
 /*
@@ -20,6 +21,8 @@ bool typed_decode(const char *data, size_t n, struct secret *out);
  * are removed.
  */
 void typed_text(const char *data, size_t n, bool blanks_too, struct secret *out);
+/* False if the text has a NUL byte, as UTF-16 without a byte order mark has. */
+bool typed_check(const struct secret *text, struct err *err);
 
 /* For typed values. Both read at most `n` bytes, and ignore blanks around the value. */
 /* Whether it is `word`, in any case and with _ for -. */

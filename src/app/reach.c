@@ -357,7 +357,7 @@ static bool take_first_line(struct reach *re, const struct secret *bytes, struct
 	if (is_jaas_file(bytes))
 		return err_set(err, ERR_FORMAT, "this is a JAAS file. Write sasl: instead of digest: before its name");
 	colon = memchr(s, ':', n);
-	if (!colon || colon == s || colon == s + n - 1 || memchr(s, '\0', n) != NULL)
+	if (!colon || colon == s || colon == s + n - 1)
 		return err_set(err, ERR_FORMAT, "the first line must be user:password");
 	secret_setn(&re->digest, s, n);
 	return true;
@@ -386,7 +386,7 @@ static bool read_zk_auth(struct reach *re, const struct options *opt, struct err
 		return err_wrap(err, "--zk-auth");
 	is_ok = slurp_file(path, max_bytes, &bytes, &others_may_read, err) || err_wrap(err, "--zk-auth");
 	typed_text(secret_reveal(&bytes), bytes.n, false, &text);
-	if (is_ok && !take_zk_auth(re, opt, &text, err))
+	if (is_ok && !(typed_check(&text, err) && take_zk_auth(re, opt, &text, err)))
 		is_ok = err_wrap(err, "--zk-auth: %s", path);
 	if (is_ok && others_may_read && re->zk_login.mechanism != CLIENT_GSSAPI)
 		note_readable(re, path);

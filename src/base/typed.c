@@ -4,6 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/err.h"
 #include "base/oddchar.h"
 #include "base/secret.h"
 #include "base/str.h"
@@ -81,6 +82,18 @@ void typed_text(const char *data, size_t n, bool blanks_too, struct secret *out)
 		is_after_return = cp == '\r';
 	}
 	secret_fini(&decoded);
+}
+
+bool typed_check(const struct secret *text, struct err *err)
+{
+	const char *at = secret_reveal(text);
+	size_t line = 1;
+
+	if (strlen(at) == text->n)
+		return true;
+	for (; *at; at++)
+		line += *at == '\n';
+	return err_set(err, ERR_FORMAT, "line %zu has a NUL byte. Save the file as UTF-8 text", line);
 }
 
 /* Only blanks are left of s[0..n) from `at` on. */

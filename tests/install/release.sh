@@ -39,7 +39,7 @@ is 'the archive has manuals and completions' "$(lacking "$name/share" man/man1/k
     doc/kafops/{README.md,LICENSE,NEWS,install.md} bash-completion/completions/kafops zsh/site-functions/_kafops \
     fish/vendor_completions.d/kafops.fish)" ''
 ok '... and the examples' diff -r "$top_srcdir/contrib" "$name/share/doc/kafops/examples"
-is "... and the libraries' licenses" "$(lacking "$name/share/doc/kafops/licenses" common-licenses/LGPL-2.1 \
+is "... and the libraries' licenses" "$(lacking "$name/share/doc/kafops/licenses" common-licenses/LGPL-{2.1,3} \
     cyrus-sasl2 glibc jansson librdkafka libunistring libzstd lz4 ncurses openssl pcre2 zlib zookeeper)" ''
 
 # ---- nothing but the program ----

@@ -119,6 +119,9 @@ is "Kafka's file is read as Windows saves it, and -1 is the end" \
     "$(from_file "\xef\xbb\xbf{\"version\": 1,\r\n\"partitions\": [$(entry 1 -1),\r\n$(entry 0 7)]}\r\n")" '0 [[0,7],[1,100]]'
 iconv -f UTF-8 -t UTF-16 <<<"{\"partitions\": [$(entry 0 7)]}" >"$scratch/wide.json"
 is '... also in UTF-16' "$(preview .target --offset-json-file "$scratch/wide.json")" '0 [7]'
+iconv -f UTF-16 -t UTF-16LE "$scratch/wide.json" >"$scratch/unmarked.json"
+preview .target --offset-json-file "$scratch/unmarked.json" >/dev/null
+ok '... which needs a byte order mark' warns 'line 1 has a NUL byte. Save the file as UTF-8'
 is 'a partition may be listed only once' "$(from_file "{\"partitions\": [$(entry 0 7), $(entry 0 9)]}" | cut -c1)" 1
 ok '... and is named' warns 'partition 0 of t twice'
 truncate -s 1G "$scratch/huge.json"

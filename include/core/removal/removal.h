@@ -89,7 +89,7 @@ void query_first_records(struct next_step *ns, const struct need *need);
 /* What the edits of one topic can remove, kept for a group's next partition. */
 struct removal_reach {
 	const struct config_edit *edit; /* the topic's first; NULL: nothing is known yet */
-	bool is_possible, has_new_records;
+	bool is_possible, takes_new_records;
 	int64_t cutoff;
 };
 

@@ -52,7 +52,8 @@ static bool read_file(const char *path, struct cut_request *rq, struct err *err)
 	if (!planfile_read_stream(path, &bytes, err))
 		return false;
 	typed_text(bytes.s, bytes.len, true, &text);
-	bool is_read = cut_read_json(secret_reveal(&text), text.n, rq->ar, &rq->rows, err);
+	bool is_read = typed_check(&text, err) &&
+		cut_read_json(secret_reveal(&text), text.n, rq->ar, &rq->rows, err);
 
 	secret_fini(&text);
 	return is_read || err_wrap(err, "can't use %s", path);

@@ -90,9 +90,8 @@ static bool read_file(const struct options *opt, struct reset_request *rq, struc
 	if (!planfile_read_stream(opt->reset_file, &bytes, err))
 		return false;
 	typed_text(bytes.s, bytes.len, true, &text);
-	bool is_read = strlen(secret_reveal(&text)) == text.n
-		? reset_read_csv(secret_reveal(&text), opt->group, rq->ar, &rq->rows, err)
-		: err_set(err, ERR_FORMAT, "it is not a text file. Save it as CSV");
+	bool is_read = typed_check(&text, err) &&
+		reset_read_csv(secret_reveal(&text), opt->group, rq->ar, &rq->rows, err);
 
 	secret_fini(&text);
 	return is_read || err_wrap(err, "can't use %s", opt->reset_file);

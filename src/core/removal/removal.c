@@ -276,11 +276,11 @@ bool removal_may_reach(const struct next_step *ns, struct config_edits all,
 
 		*reach = (struct removal_reach){ .edit = &all.v[at],
 			.is_possible = rule.is_possible,
-			.has_new_records = removes_new_records(ns->cl, &rule),
+			.takes_new_records = removes_new_records(ns->cl, &rule),
 			.cutoff = cutoff_of(ns->cl, &rule) };
 	}
 	bool is_spared =
-		!reach->has_new_records && is_kept_by_time(pa->log, pa->incoming, reach->cutoff);
+		!reach->takes_new_records && is_kept_by_time(pa->log, pa->incoming, reach->cutoff);
 
 	return reach->is_possible && !is_spared;
 }

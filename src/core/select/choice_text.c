@@ -72,8 +72,6 @@ static bool take_line(struct chosen_names *nm, const char *line, size_t n, size_
 		line++;
 		n -= 2;
 	}
-	if (memchr(line, '\0', n) != NULL)
-		return err_set(err, ERR_FORMAT, "line %zu has a zero byte. Save the list as UTF-8 text, with one name per line", number);
 	column = (size_t)(line - begin) + 1;
 	SCOPED_STRBUF(cell);
 
@@ -131,7 +129,7 @@ bool choice_take_text(struct choice *ch, const struct cluster *cl, const struct 
 
 	secret_init(&plain);
 	typed_text(text, is_ok ? n : 0, true, &plain);
-	is_ok = is_ok && take_lines(&nm, secret_reveal(&plain), plain.n, err);
+	is_ok = is_ok && typed_check(&plain, err) && take_lines(&nm, secret_reveal(&plain), plain.n, err);
 	secret_fini(&plain);
 
 	*out = (struct choice_loaded){ 0 };

@@ -335,6 +335,12 @@ bool properties_read(const char *data, size_t n, struct properties *out, struct 
 	struct reader rd = { .s = secret_reveal(&text), .n = text.n, .at = { 1, 1 } };
 
 	out->encoding = encoding_of(rd.s, rd.n);
+	bool was_utf16 = out->has_bom && utf8_bom_length(data, n) == 0;
+
+	if (was_utf16 && out->encoding == PROPERTIES_LATIN1) {
+		secret_fini(&text);
+		return err_set(err, ERR_FORMAT, "the file begins in UTF-16, but a part of it isn't UTF-16. Save it as UTF-8");
+	}
 	rd.is_utf8 = out->encoding == PROPERTIES_UTF8;
 	out->last = map_new();
 	is_ok = read_entries(out, rd, err);

@@ -312,7 +312,7 @@ static bool check_bytes(struct config_reader *rd)
 		size_t n = utf8_decode(rd->line + i, rd->len - i, &cp);
 
 		if (cp == 0)
-			return refuse(rd, i, "a zero byte. Save the file as UTF-8");
+			return refuse(rd, i, "a NUL byte. Save the file as UTF-8 text");
 		if (cp < 0)
 			return refuse(rd, i, "a character that isn't UTF-8. Save the file as UTF-8");
 		if (cp != '\t' && utf8_cp_columns(cp) < 0)

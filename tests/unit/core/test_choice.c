@@ -382,7 +382,7 @@ static void what_is_no_list_of_names_marks_nothing(void **state)
 
 	assert_not_read(be, "a\n{\"topics\": []}\n", 17, "line 2, column 1: \"{\"topics\": []}\" can't be a topic's name. Write one name per line");
 	assert_not_read(be, "a\nb c\n", 6, "line 2, column 1: \"b c\" can't be a topic's name. Write one name per line");
-	assert_not_read(be, "a\n\0b\n", 5, "line 2 has a zero byte. Save the list as UTF-8 text, with one name per line");
+	assert_not_read(be, "a\n\0b\n", 5, "line 2 has a NUL byte. Save the file as UTF-8 text");
 	assert_not_read(be, "a\n..\n", 5, "line 2, column 1: \"..\" can't be a topic's name. Write one name per line");
 	assert_not_read(be, "a\n\x1b[31m\n", 8, "line 2, column 1: \"^[[31m\" can't be a topic's name. Write one name per line");
 }

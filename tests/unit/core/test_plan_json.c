@@ -140,16 +140,15 @@ static void utf_16_is_read_after_a_byte_order_mark_and_else_named(void **state)
 {
 	static const uint16_t wide[] =
 		u"\ufeff{\"partitions\":[{\"topic\":\"a\",\"partition\":7,\"replicas\":[1]}]}";
-	size_t n_bytes = sizeof(wide) - sizeof(*wide);
 	struct plan *plan = plan_new();
 
-	plan_read(plan, (const char *)wide, n_bytes, PLAN_USE_NONE);
+	plan_read(plan, (const char *)wide, sizeof(wide) - sizeof(*wide), PLAN_USE_NONE);
 	assert_int_equal(plan->n, 1);
 	assert_int_equal(plan->v[0].partition, 7);
 	assert_findings(plan, "1:1 byte-order-mark?", "Kafka's tool needs plain UTF-8");
 	plan = plan_new();
-	plan_read(plan, (const char *)(wide + 1), n_bytes - sizeof(*wide), PLAN_USE_NONE);
-	assert_findings(plan, "1:1 encoding", "Save it as UTF-8");
+	plan_read(plan, "{\0}\0", 4, PLAN_USE_NONE);
+	assert_findings(plan, "1:2 encoding", "Save it as UTF-8");
 }
 
 static void all_faults_are_reported_at_once(void **state)

@@ -271,6 +271,8 @@ static void a_bad_escape_is_named_by_line_and_column(void **state)
 
 	for (size_t i = 0; i < COUNT(cases); i++)
 		assert_refused(cases[i].s, strlen(cases[i].s), ERR_FORMAT, cases[i].text);
+	assert_refused("\xff\xfe" "a\0=\0\xe9\0b", 9, ERR_FORMAT,
+		"the file begins in UTF-16, but a part of it isn't UTF-16. Save it as UTF-8");
 	assert_refused("a=b\0", 4, ERR_FORMAT, "line 1, column 4: a setting can't contain a NUL character. Remove it, or save the file as UTF-8");
 }
 

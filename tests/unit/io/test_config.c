@@ -238,7 +238,7 @@ static void a_complaint_says_line_and_column(void **state)
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
 		assert_refused(cases[i].text, cases[i].why);
-	assert_refused_n("[profile a]\nvi\0w = x\n", 20, NULL, "/etc/c: line 2, column 3: a zero byte. Save the file as UTF-8");
+	assert_refused_n("[profile a]\nvi\0w = x\n", 20, NULL, "/etc/c: line 2, column 3: a NUL byte. Save the file as UTF-8 text");
 }
 
 static void an_error_in_another_profile_is_one(void **state)

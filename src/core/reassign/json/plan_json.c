@@ -315,11 +315,15 @@ static enum plan_text read_text(struct plan *plan, const char *text, size_t n, e
 		reader_report(&rd, json_walk_place(&rd.wk), SEVERITY_WARNING, "byte-order-mark",
 			"The file begins with a byte order mark (BOM). kafops reads it, but "
 			"Kafka's tool needs plain UTF-8.");
-	if (memchr(secret_reveal(&decoded), '\0', decoded.n))
+	const char *nul = memchr(rd.wk.at, '\0', decoded.n);
+
+	if (nul) {
+		rd.wk.at = nul;
 		reader_report(&rd, json_walk_place(&rd.wk), SEVERITY_ERROR, "encoding",
-			"The file has zero bytes, as UTF-16 has. Save it as UTF-8.");
-	else
+			"Found a NUL byte. The file is damaged, or in UTF-16. Save it as UTF-8.");
+	} else {
 		found = plan_paste_find(plan, &rd.wk, use, format->example);
+	}
 	rd.is_not_json = found == PLAN_TEXT_PLAN && plan_has_error(plan);
 	if (found == PLAN_TEXT_PLAN)
 		found = read_top(&rd, format, into);
