@@ -25,9 +25,9 @@ struct strbuf;
  * Overlong forms, surrogates and values past U+10FFFF are invalid. */
 size_t utf8_decode(const char *s, size_t n, int32_t *cp);
 
-/* Encodes one code point. Returns the number of bytes, which is 0 for a surrogate. */
-size_t utf8_encode(int32_t cp, char out[4]);
-/* Like utf8_decode and utf8_encode, in units of UTF-16. utf16_encode writes U+FFFD for -1, as Java does. */
+/* Returns the number of bytes, which is 0 for a surrogate. The static jansson has a utf8_encode. */
+size_t utf8_encode_cp(int32_t cp, char out[4]);
+/* Like utf8_decode and utf8_encode_cp, in units of UTF-16. utf16_encode writes U+FFFD for -1, as Java does. */
 size_t utf16_decode(const uint16_t *units, size_t n, int32_t *cp);
 size_t utf16_encode(int32_t cp, uint16_t out[2]);
 

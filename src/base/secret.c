@@ -76,7 +76,7 @@ void secret_put_utf8(struct secret *out, uint32_t cp)
 {
 	char bytes[4];
 
-	secret_putn(out, bytes, utf8_encode((int32_t)cp, bytes));
+	secret_putn(out, bytes, utf8_encode_cp((int32_t)cp, bytes));
 }
 
 void secret_put_escaped(struct secret *out, const char *text, const char *keep)

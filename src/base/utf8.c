@@ -48,7 +48,7 @@ size_t utf8_decode(const char *s, size_t n, int32_t *cp)
 	return length > 0 ? (size_t)length : 1;
 }
 
-size_t utf8_encode(int32_t cp, char out[4])
+size_t utf8_encode_cp(int32_t cp, char out[4])
 {
 	int length = u8_uctomb((uint8_t *)out, (ucs4_t)cp, 4);
 

@@ -99,7 +99,7 @@ const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
 	else if (key > KEYS_F0 && key <= KEYS_F_LAST)
 		str_printf(out, KEYMAP_KEY_MAX, "F%d", key - KEYS_F0);
 	else if (key < KEYS_UP && utf8_cp_columns(key) >= 0)
-		out[utf8_encode(key, out)] = '\0';
+		out[utf8_encode_cp(key, out)] = '\0';
 	else
 		str_printf(out, KEYMAP_KEY_MAX, "This key");
 	return out;

@@ -23,7 +23,7 @@ bool lineedit_insert(struct lineedit *le, int32_t cp)
 
 	if (utf8_cp_columns(cp) < 0)
 		return false;
-	n = utf8_encode(cp, bytes);
+	n = utf8_encode_cp(cp, bytes);
 	if (le->len + n > lineedit_room(le))
 		return false;
 	memmove(le->text + le->at + n, le->text + le->at, le->len - le->at + 1);
