@@ -52,7 +52,7 @@ ok 'x and f repair the plan' wait_text -E '2 partitions change, .* to copy; 0 er
 
 keys A D U c && enter 10MiB/s
 ok 'the forecast has the throttle' wait_text -E 'Time +[0-9]+s to'
-ok '... and the empty broker' wait_text -E '^ +3 +2>0'
+ok '... and the empty broker' wait_text -E '^ +3 +[0-9]+ KiB .* 0 B '
 keys Enter && enter "$scratch/plan.json"
 ok 'step 4 shows the commands' wait_text 'execute --throttle 10485760'
 wait_text 'Press 5 to follow the moves'    # the line below the last command
