@@ -63,6 +63,8 @@ libapp_a_SOURCES = \
 	src/app/runs/runner_list.c \
 	src/app/runs/runner_orders.c \
 	src/app/runs/runner_parts.h \
+	src/app/runs/runner_states.c \
+	src/app/runs/runner_states.h \
 	src/app/runs/runner_status.c \
 	src/app/runs/runner_takeover.c \
 	src/app/runs/runner_turn.c \

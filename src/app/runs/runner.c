@@ -83,7 +83,7 @@ static bool may_operate(struct runner *rn, struct err *err)
 
 static bool needs_polls(const struct run_slot *slot)
 {
-	return slot->lease != NULL || slot->wait.is_on || slot->io != NULL;
+	return slot->lease != NULL || slot->wait.state != WAIT_NONE || slot->io != NULL;
 }
 
 static void poll_slot(struct runner *rn, struct run_slot *slot)
@@ -104,19 +104,19 @@ static void poll_slot(struct runner *rn, struct run_slot *slot)
 /* Another user or host may have finished a run that has open intents in our journal. */
 static void settle_journal(struct runner *rn, struct run_slot *slot)
 {
-	bool is_due = slot->has_ended && slot->run != NULL && !slot->has_settled_journal;
+	bool is_due = slot->has_ended && slot->run != NULL && slot->intents != INTENTS_CLOSED;
 	bool is_console = rn->opt->command == NULL;
 
 	if (!is_due || !rn->opt->policy.operate)
 		return;
 	/* Parsing the lines of a large run takes a second, and keys must not wait for that. */
-	if (is_console && !slot->has_requested_journal)
+	if (is_console && slot->intents == INTENTS_UNREAD)
 		audit_load(rn->op->journal);
-	slot->has_requested_journal = true;
+	slot->intents = INTENTS_LOADING;
 	if (audit_is_loading(rn->op->journal))
 		return;
 	operate_close_intents(rn->op, slot->id);
-	slot->has_settled_journal = true;
+	slot->intents = INTENTS_CLOSED;
 }
 
 /* A new move or throttle may belong to a run that another process has just saved. */
@@ -136,7 +136,7 @@ static void declare_needs(struct runner *rn)
 	struct need_list needs = { 0 };
 
 	for (size_t i = 0; i < rn->n_slots; i++) {
-		if (!slot_is_driven(rn, rn->slots[i]))
+		if (!slot_is_driven(rn->slots[i]))
 			continue;
 		run_add_needs(rn->slots[i]->run, &needs);
 		if (rn->slots[i]->driver == NULL)
@@ -200,7 +200,7 @@ struct run_facts runner_facts(struct runner *rn)
 bool runner_is_busy(const struct runner *rn)
 {
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (rn->slots[i]->lease != NULL && !rn->slots[i]->is_finished)
+		if (rn->slots[i]->hold != HOLD_NONE && rn->slots[i]->hold != HOLD_FINISHED)
 			return true;
 	return false;
 }
@@ -216,11 +216,9 @@ bool runner_is_sending(const struct runner *rn)
 bool runner_is_leaving(const struct runner *rn)
 {
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (rn->slots[i]->lease != NULL &&
-			(rn->slots[i]->is_leaving ||
-				(rn->turn.slot == rn->slots[i] && rn->turn.is_leaving)))
+		if (rn->slots[i]->hold == HOLD_LEAVING)
 			return true;
-	return false;
+	return rn->turn.slot != NULL && rn->turn.slot->lease != NULL && rn->turn.is_leaving;
 }
 
 /* A detached process also gets SIGTERM from a shutdown, and no parent reports its end. */
@@ -251,7 +249,8 @@ void runner_stop(struct runner *rn)
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		struct run_slot *slot = rn->slots[i];
 
-		slot->is_leaving = slot_is_driven(rn, slot) && driver_leave(slot->driver);
+		if (slot_is_driven(slot) && driver_leave(slot->driver))
+			hold_advance(slot, HOLD_ON_EXIT_WITH_WORK);
 		slot->next_step = slot->not_before = runner_after(rn, 0);
 	}
 }

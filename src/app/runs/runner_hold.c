@@ -58,7 +58,9 @@ static void unlock(struct run_slot *slot, bool is_for_good)
 	if (is_for_good)
 		teamfile_remove(slot_path(slot, NULL, path));
 	slot->holder[0] = '\0';
-	slot->is_obeying = slot->is_taken_over = slot->is_only_steered = false;
+	hold_advance(slot, HOLD_ON_UNLOCKED);
+	slot->reason = HOLD_TO_RESUME;
+	slot->is_obeying = false;
 	slot->fault = (struct process_fault){ 0 };
 }
 
@@ -67,13 +69,14 @@ void hold_record_process(struct run_slot *slot)
 	struct run *run = slot->run;
 
 	slot->earlier_process = run->process;
-	slot->is_only_steered = false;
+	slot->reason = HOLD_TO_RESUME;
 	run->process = (struct run_process){ .name = arena_strdup(run->ar, slot->holder) };
 	run->gen++;
 }
 
 static void begin_driving(struct runner *rn, struct run_slot *slot)
 {
+	hold_advance(slot, rn->launches ? HOLD_ON_TAKEN_FOR_LAUNCH : HOLD_ON_TAKEN);
 	slot->driver = driver_new(slot->run);
 	err_init(&slot->error);
 	slot->is_pinned = rn->has_news = true;
@@ -162,7 +165,7 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 
 		if (is_saved && has_no_rival(rn, slot, err)) {
 			begin_driving(rn, slot);
-			slot->is_new = true;
+			slot->reason = HOLD_TO_START;
 			return slot;
 		}
 		why = slot->error;
@@ -279,7 +282,7 @@ void hold_release(struct runner *rn, struct run_slot *slot)
 
 	if (is_on_purpose && slot_is_open(slot)) {
 		process->name = NULL;
-		if (rn->is_stopped && !slot->is_only_steered)
+		if (rn->is_stopped && slot->reason != HOLD_TO_STEER)
 			slot->run->limit = LIMIT_NONE;
 		slot->run->gen++;
 	}
@@ -311,16 +314,15 @@ bool hold_renew(struct runner *rn, struct run_slot *slot)
 		rn->has_news = true;
 		return false;
 	}
-	bool was_obeying = slot->is_obeying;
-
-	unlock(slot, false);
+	lease_release(&slot->lease);
 	/* The whole folder was removed. */
 	if (why.code == ERR_NOT_FOUND && !has_file(slot) && lock(rn, slot, 0, NULL)) {
 		slot->run->gen++;
 		return true;
 	}
-	slot_load(rn, slot);
-	folder_refresh(rn, slot, true);
+	bool was_obeying = slot->is_obeying;
+
+	hold_drop(rn, slot);
 	if (was_obeying && slot->run != NULL)
 		wait_for_successor(rn, slot);
 	err_wrap(&why, "this process no longer drives the run");

@@ -57,13 +57,13 @@ bool slot_is_launched(const struct run_slot *slot)
 /* Returns the process's id, or 0. */
 static long start_process(struct runner *rn, struct run_slot *slot, struct err *err)
 {
-	struct launch launch = { .token = lease_token(slot->lease), .is_new = slot->is_new };
+	struct launch launch = { .token = lease_token(slot->lease),
+		.is_new = slot->reason == HOLD_TO_START };
 
 	str_printf(launch.cluster_id, sizeof(launch.cluster_id), "%s", rn->cluster_id);
 	str_printf(
 		launch.name, sizeof(launch.name), "%.*s", (int)run_name_length(slot->id), slot->id);
 	str_printf(launch.run, sizeof(launch.run), "%s", slot_argument(rn, slot));
-	slot->is_new = false;
 	slot_save_now(rn, slot);
 	if (!rn->launches && launcher_ends_with_us()) {
 		err_set(err, ERR_REFUSED, "this is the container's first process");
@@ -85,7 +85,7 @@ static void leave_to_process(struct runner *rn, struct run_slot *slot)
 
 static void leave_without_driver(struct runner *rn, struct run_slot *slot)
 {
-	if (slot->is_taken_over)
+	if (slot->reason == HOLD_TO_TAKE_OVER)
 		slot->run->process.failure = "It took over the run, but couldn't start a process.";
 	slot->run->gen++;
 	hold_release(rn, slot);
@@ -118,7 +118,7 @@ bool runner_hand_over(struct runner *rn, struct err *err)
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		struct run_slot *slot = rn->slots[i];
 
-		if (slot->lease == NULL || !(rn->launches || slot->is_taken_over))
+		if (slot->hold != HOLD_FOR_LAUNCH && slot->reason != HOLD_TO_TAKE_OVER)
 			continue;
 		if (rn->turn.slot == slot)
 			turn_abandon(rn);
@@ -179,10 +179,11 @@ const struct run_entry *runner_adopt(
 
 	if (slot == NULL || !hold_lock_open(rn, slot, launch->token, err))
 		return NULL;
-	slot->is_new = launch->is_new;
-	rn->adoption = (struct adoption){
-		.slot = slot, .is_reading = true, .late_at = runner_after(rn, rn->opt->timeout)
-	};
+	hold_advance(slot, HOLD_ON_ADOPTED);
+	if (launch->is_new)
+		slot->reason = HOLD_TO_START;
+	rn->adoption =
+		(struct adoption){ .slot = slot, .late_at = runner_after(rn, rn->opt->timeout) };
 	slot_save_now(rn, slot); /* the file names this process, also if it dies while it reads */
 	status_post(rn, slot);
 	return runner_publish(rn, slot);
@@ -194,12 +195,13 @@ void launch_follow_reading(struct runner *rn)
 	const struct cluster *cl = session_cluster(rn->op->ss);
 	struct run_slot *slot = rn->adoption.slot;
 
-	if (!rn->adoption.is_reading || !cluster_was_read(cl) ||
-		cl->asked_fact.know == KNOW_UNKNOWN)
+	if (slot == NULL || slot->hold != HOLD_READING)
 		return;
-	rn->adoption.is_reading = false;
+	if (!cluster_was_read(cl) || cl->asked_fact.know == KNOW_UNKNOWN)
+		return;
+	hold_advance(slot, HOLD_ON_CLUSTER_READ);
 	rn->has_news = true;
-	if (slot->is_new)
+	if (slot->reason == HOLD_TO_START)
 		run_adopt_topics(slot->run, cl);
 	else
 		operate_close_intents(rn->op, slot->id);

@@ -178,7 +178,7 @@ void orders_take(struct runner *rn, struct run_slot *slot)
 	struct strset names = { 0 };
 	char path[PATH_MAX];
 
-	if (!slot_is_driven(rn, slot))
+	if (!slot_is_driven(slot))
 		return;
 	slot_list(slot, ".order", &names);
 	for (size_t i = 0; i < names.n; i++) {
@@ -208,7 +208,7 @@ void orders_hold_back(struct runner *rn, struct run_slot *slot, bool is_halted)
 		obey(rn, slot, &(struct run_order){ .verb = ORDER_STOP }, NULL);
 	if (rn->launches || is_halted)
 		return;
-	slot->is_only_steered = true;
+	slot->reason = HOLD_TO_STEER;
 	run->limit = limit;
 	if (slot->earlier_process.name != NULL)
 		run->process = slot->earlier_process;
@@ -257,7 +257,7 @@ static bool obey_own(struct runner *rn, struct run_slot *slot, const struct run_
 	}
 	if (is_new_hold && orders[0].verb != ORDER_CONTINUE)
 		orders_hold_back(rn, slot, order_halts_run(orders));
-	else if (slot->is_only_steered && order_halts_run(orders))
+	else if (slot->reason == HOLD_TO_STEER && order_halts_run(orders))
 		hold_record_process(slot);
 	/* A process that already drives the run shows the failure, and retries with each turn. */
 	if (!slot_save_now(rn, slot) && is_new_hold) {

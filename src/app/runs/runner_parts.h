@@ -12,6 +12,7 @@
 #include "core/run/run_saver.h"
 #include "io/files/lease.h"
 #include "io/files/teamfile.h"
+#include "runner_states.h"
 
 /* We allow ZooKeeper this time to report the changes of another run. */
 enum { RUNNER_SETTLE_MS = 100 };
@@ -27,11 +28,9 @@ struct process_fault {
 
 /* This process waits until the run's holder has carried out its orders, or until it takes over. */
 struct holder_wait {
-	bool is_on;
-	bool wants_run;       /* to resume it, so only a takeover ends the wait */
+	enum wait_state state;
 	bool is_halting;      /* an order pauses, stops or cancels the run */
 	bool needs_throttles; /* a takeover would have to change some */
-	bool has_taken_run;   /* once is enough, also if the next process fails in the same way */
 	mono_ms until, rights_asked;
 	struct err obstacle; /* why this process can't take over */
 };
@@ -45,11 +44,13 @@ struct run_slot {
 	bool has_ended;
 	bool is_pinned; /* this process has used the run, so it stays listed */
 	struct err error;
-	char holder[LEASE_HOLDER_MAX]; /* "": none */
-	bool is_stalled;               /* the holder */
-	bool has_requested_journal, has_settled_journal;
+	char holder[LEASE_HOLDER_MAX];                                    /* "": none */
+	bool is_stalled;                                                  /* the holder */
+	enum { INTENTS_UNREAD, INTENTS_LOADING, INTENTS_CLOSED } intents; /* in our journal */
 
-	struct lease *lease;   /* NULL: this process doesn't drive the run */
+	enum hold_state hold;
+	enum hold_reason reason;
+	struct lease *lease;   /* NULL: this process doesn't hold the run */
 	struct driver *driver; /* stays after the lease, until the file changes */
 	struct strbuf text;    /* of the last save; new memory would double the time of the next */
 	struct run_saver saver;
@@ -62,10 +63,7 @@ struct run_slot {
 	struct holder_wait wait;
 	struct process_fault fault; /* of its requests and saves */
 	bool is_forbidden;          /* its last request that reached a broker */
-	bool is_only_steered; /* this command holds it for a new throttle, and doesn't resume it */
-	bool is_taken_over;   /* from a live process, so the run must go on */
 	bool is_obeying; /* our own driver has taken an order, and still has requests to send */
-	bool is_leaving; /* after runner_stop: the driver still sets its last throttle */
 	struct err refusal;
 	bool is_only_saved; /* with a refusal of ERR_TIMEOUT: the order isn't withdrawn */
 
@@ -74,16 +72,13 @@ struct run_slot {
 	json_t *posted_texts; /* NULL: the holder has posted no status */
 
 	long launched_pid; /* of the last process that we have started for the run; 0: none */
-	bool is_new;       /* no process has driven the run yet */
-	bool is_finished;  /* the adopted run's driver has nothing more to do */
 	bool is_unseen, is_interrupted; /* as in struct run_entry */
 };
 
 /* The one run of a process that the launcher has started. */
 struct adoption {
 	struct run_slot *slot; /* NULL: this isn't such a process */
-	bool is_reading;       /* the first reading of the cluster isn't over */
-	mono_ms late_at;
+	mono_ms late_at;       /* for the first reading of the cluster */
 };
 
 /* One step of one run. The runs of a cluster take turns, also between processes. */
@@ -151,10 +146,14 @@ static inline bool slot_is_open(const struct run_slot *slot)
 }
 
 /* Steps and orders are for this process, and it can take them now. */
-static inline bool slot_is_driven(const struct runner *rn, const struct run_slot *slot)
+static inline bool slot_is_driven(const struct run_slot *slot)
 {
-	return slot->lease != NULL && !slot->is_finished && !rn->launches &&
-		!rn->adoption.is_reading;
+	return slot->hold == HOLD_DRIVING || slot->hold == HOLD_LEAVING;
+}
+
+static inline void hold_advance(struct run_slot *slot, enum hold_event event)
+{
+	slot->hold = hold_after(slot->hold, event);
 }
 
 /* runner.c */

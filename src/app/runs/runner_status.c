@@ -55,8 +55,8 @@ void status_post(const struct runner *rn, struct run_slot *slot)
 {
 	struct driver_status status = *driver_status(slot->driver);
 	const char *error = cluster_connect_error(session_cluster(rn->op->ss));
-	const struct process_fault *fault =
-		rn->adoption.is_reading ? NULL : fault_of_driver(rn, slot);
+	bool is_reading = slot->hold == HOLD_READING;
+	const struct process_fault *fault = is_reading ? NULL : fault_of_driver(rn, slot);
 	SCOPED_STRBUF(blocker);
 	SCOPED_STRBUF(text);
 
@@ -75,11 +75,11 @@ void status_post(const struct runner *rn, struct run_slot *slot)
 		status.blocker = slot->error.text;
 		status.has_failed = true;
 	}
-	if (rn->adoption.is_reading) {
+	if (is_reading) {
 		status.wait_reason = "The run's process is reading the cluster.";
 		status.is_reading = true;
 	}
-	if (rn->adoption.is_reading && (error || runner_until(rn, rn->adoption.late_at) == 0)) {
+	if (is_reading && (error || runner_until(rn, rn->adoption.late_at) == 0)) {
 		strbuf_printf(&blocker,
 			"The run's process can't read the cluster, and keeps trying: %s",
 			error ? error : "no answer yet");

@@ -114,6 +114,6 @@ bool takeover_try(struct runner *rn, struct run_slot *slot)
 	struct run_facts fa = turn_facts(rn, slot);
 
 	driver_take_over(slot->driver, &fa, holder, runner_user(rn), cause);
-	slot->is_taken_over = true;
+	slot->reason = HOLD_TO_TAKE_OVER;
 	return true;
 }

@@ -61,8 +61,8 @@ static struct run_slot *next_slot(const struct runner *rn)
 	struct run_slot *next = NULL;
 
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (slot_is_driven(rn, rn->slots[i]) &&
-			(!rn->is_stopped || rn->slots[i]->is_leaving) &&
+		if (slot_is_driven(rn->slots[i]) &&
+			(!rn->is_stopped || rn->slots[i]->hold == HOLD_LEAVING) &&
 			(next == NULL || due_at(rn->slots[i]).ms < due_at(next).ms))
 			next = rn->slots[i];
 	return next;
@@ -178,7 +178,8 @@ static bool has_obeyed(const struct run_slot *slot)
 {
 	bool is_in_force = !slot->run->has_open_order;
 
-	return driver_status(slot->driver)->is_settled || (slot->is_taken_over && is_in_force);
+	return driver_status(slot->driver)->is_settled ||
+		(slot->reason == HOLD_TO_TAKE_OVER && is_in_force);
 }
 
 static void step(struct runner *rn, struct run_slot *slot)
@@ -196,9 +197,10 @@ static void step(struct runner *rn, struct run_slot *slot)
 		slot->error = rn->error;
 		if (rn->error.code == ERR_NONE) {
 			rn->turn.cm = driver_step(slot->driver, &fa);
-			rn->turn.is_leaving = slot->is_leaving;
+			rn->turn.is_leaving = slot->hold == HOLD_LEAVING;
 			slot->is_obeying &= !has_obeyed(slot);
-			slot->is_leaving &= !driver_status(slot->driver)->is_settled;
+			if (driver_status(slot->driver)->is_settled)
+				hold_advance(slot, HOLD_ON_SETTLED);
 		}
 		slot->next_step = runner_after(rn, STEP_MS);
 	}
@@ -233,7 +235,7 @@ static void after_save(struct runner *rn, struct run_slot *slot)
 		bool is_over = is_saved && driver_status(slot->driver)->phase >= DRIVER_SUBMITTED;
 
 		if (is_over && rn->adoption.slot == slot)
-			slot->is_finished = true;
+			hold_advance(slot, HOLD_ON_ADOPTED_RUN_OVER);
 		else if (is_over)
 			hold_release(rn, slot);
 	} else if (rn->is_stopped && !rn->turn.is_leaving) {

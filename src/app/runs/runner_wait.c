@@ -4,6 +4,17 @@
 
 enum { PATIENCE_MS = 30000 }; /* without --timeout */
 
+static void advance(struct holder_wait *wait, enum wait_event event)
+{
+	wait->state = wait_after(wait->state, event);
+}
+
+/* The same, and forgets all else about the wait so far. */
+static void restart(struct holder_wait *wait, enum wait_event event)
+{
+	*wait = (struct holder_wait){ .state = wait_after(wait->state, event) };
+}
+
 static void renew_patience(const struct runner *rn, struct run_slot *slot)
 {
 	slot->wait.until = runner_after(rn, rn->opt->timeout > 0 ? rn->opt->timeout : PATIENCE_MS);
@@ -16,12 +27,9 @@ void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order
 	bool ends_moves =
 		order && (order->verb == ORDER_CANCEL || order->verb == ORDER_CANCEL_FULL);
 
-	if (!wait->is_on)
-		*wait = (struct holder_wait){ .is_on = true };
-	wait->wants_run = order == NULL;
+	advance(wait, order ? WAIT_ON_ORDER_GIVEN : WAIT_ON_RESUME_ASKED);
 	wait->needs_throttles |= changes_rates || (!ends_moves && slot->run->n_rates > 0);
 	wait->is_halting |= order && order_halts_run(order);
-	wait->has_taken_run = false;
 	err_init(&slot->refusal);
 	renew_patience(rn, slot);
 	rn->has_news = true;
@@ -29,7 +37,7 @@ void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order
 
 void wait_for_successor(struct runner *rn, struct run_slot *slot)
 {
-	slot->wait = (struct holder_wait){ .is_on = true, .has_taken_run = true };
+	restart(&slot->wait, WAIT_ON_RUN_LOST);
 	renew_patience(rn, slot);
 }
 
@@ -37,7 +45,7 @@ static void end_wait(struct runner *rn, struct run_slot *slot)
 {
 	if (slot->wait.rights_asked.ms != 0)
 		session_ask_rights(rn->op->ss, NULL, 0);
-	slot->wait = (struct holder_wait){ 0 };
+	restart(&slot->wait, WAIT_ON_END);
 	rn->has_news = true;
 }
 
@@ -57,7 +65,7 @@ static void put_causes(struct strbuf *out, const struct run_slot *slot)
 
 bool wait_give_up(struct runner *rn, struct run_slot *slot)
 {
-	if (!slot->wait.is_on)
+	if (slot->wait.state == WAIT_NONE)
 		return false;
 	bool is_withdrawn = orders_withdraw(rn, slot);
 	SCOPED_STRBUF(text);
@@ -68,14 +76,14 @@ bool wait_give_up(struct runner *rn, struct run_slot *slot)
 	else if (slot->n_sent > 0)
 		strbuf_printf(&text, "kafops can't withdraw the request, because %s is reading it.",
 			slot->holder);
-	else if (slot->wait.wants_run)
+	else if (slot->wait.state == WAIT_FOR_RUN)
 		strbuf_printf(
 			&text, "Run %s isn't resumed, and stays with %s.", slot->id, slot->holder);
 	else
 		strbuf_printf(&text, RUN_ONLY_SAVED, slot->id);
 	put_causes(&text, slot);
 	err_set(&slot->refusal, ERR_TIMEOUT, "%s", text.s);
-	slot->is_only_saved = !is_withdrawn && !slot->wait.wants_run;
+	slot->is_only_saved = !is_withdrawn && slot->wait.state != WAIT_FOR_RUN;
 	if (slot->n_sent == 0) /* else the holder is reading them */
 		end_wait(rn, slot);
 	return is_withdrawn;
@@ -91,7 +99,7 @@ static bool take_free_run(struct runner *rn, struct run_slot *slot)
 	if (!hold_check_journal_file(&slot->wait.obstacle))
 		return false;
 	if (hold_take(rn, slot, 0, &why)) {
-		if (!slot->wait.wants_run)
+		if (slot->wait.state != WAIT_FOR_RUN)
 			orders_hold_back(rn, slot, slot->wait.is_halting);
 		return true;
 	}
@@ -106,11 +114,10 @@ static void step_in(struct runner *rn, struct run_slot *slot)
 {
 	bool is_free = slot->holder[0] == '\0';
 
-	if (slot->wait.has_taken_run ||
+	if (slot->wait.state == WAIT_FOR_SUCCESSOR ||
 		!(is_free ? take_free_run(rn, slot) : takeover_try(rn, slot)))
 		return;
-	slot->wait.has_taken_run = true;
-	slot->wait.wants_run = false;
+	advance(&slot->wait, WAIT_ON_RUN_TAKEN);
 	slot->is_obeying = slot->run->has_open_order;
 	orders_take(rn, slot);
 	orders_take_answers(rn, slot);
@@ -120,9 +127,9 @@ static bool is_over(const struct runner *rn, const struct run_slot *slot)
 {
 	if (slot->n_sent > 0)
 		return false;
-	if (slot->refusal.code != ERR_NONE || !slot_is_open(slot) || slot_is_driven(rn, slot))
+	if (slot->refusal.code != ERR_NONE || !slot_is_open(slot) || slot_is_driven(slot))
 		return true;
-	return !slot->wait.wants_run && !slot->run->has_open_order;
+	return slot->wait.state != WAIT_FOR_RUN && !slot->run->has_open_order;
 }
 
 void wait_follow(struct runner *rn, struct run_slot *slot)
@@ -130,7 +137,7 @@ void wait_follow(struct runner *rn, struct run_slot *slot)
 	struct holder_wait *wait = &slot->wait;
 	size_t n_sent = slot->n_sent;
 
-	if (!wait->is_on)
+	if (wait->state == WAIT_NONE)
 		return;
 	orders_take_answers(rn, slot);
 	/* The holder has saved the run before it removed the last order. */
