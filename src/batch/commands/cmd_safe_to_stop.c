@@ -270,6 +270,12 @@ static bool may_find_other_source(const struct batch_job *job)
 	return mono_since(job->mono, job->begun) < STANDSTILL_MS + TICK_LATE_MS;
 }
 
+static bool awaits_configs(const struct batch_job *job)
+{
+	return session_count_configs(job->world.ss, job).n_unread > 0 &&
+		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
+}
+
 /* Answers that can change the verdict are on their way. */
 static bool is_reading(const struct batch_job *job)
 {
@@ -283,8 +289,7 @@ static bool is_reading(const struct batch_job *job)
 		return true;
 	if (wi->awaits_brokers && whatif_offers_consent(wi))
 		return true;
-	if (session_count_configs(job->world.ss, job).n_unread > 0 &&
-		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
+	if (awaits_configs(job))
 		return true;
 	return wi->verdict == STOP_UNKNOWN && wi->doubt.kind == STOP_PENDING;
 }
@@ -320,6 +325,19 @@ static mono_ms deadline_of(const struct batch_job *job)
 	return (mono_ms){ from.ms + opt->timeout };
 }
 
+/* Many configs come in hundreds of answers. A survey after each would take most of the time. */
+static void collect_configs(struct batch_job *job, dur_ms survey_time, mono_ms deadline)
+{
+	enum { SLOW_SURVEY_MS = 10, SURVEYS_APART = 4 };
+
+	if (survey_time < SLOW_SURVEY_MS || !awaits_configs(job))
+		return;
+	mono_ms until = mono_earliest(batch_deadline(job, SURVEYS_APART * survey_time), deadline);
+
+	while (batch_wait(job, until, -1))
+		continue;
+}
+
 static void await_verdict(struct batch_job *job)
 {
 	const struct options *opt = job->opt;
@@ -337,8 +355,11 @@ static void await_verdict(struct batch_job *job)
 
 		if (awaits_caches(job))
 			turn = mono_since(job->stop->recheck_at, job->mono);
+		dur_ms survey_time = mono_since(batch_deadline(job, 0), job->mono);
+
 		if (!batch_wait(job, deadline, turn) || job->loop.signal)
 			return;
+		collect_configs(job, survey_time, deadline);
 	}
 }
 
