@@ -35,7 +35,7 @@ ok 'the request without an answer is the only warning' same "$(jq -r '.warnings[
 	'delete-topics 1a2aa514890ff821: outcome unknown'
 ok '... and there is one' same "$(jq '.warnings | length' journal.json)" 1
 
-for commit in 78d5035 bbf8009b; do
+for commit in 78d5035 bbf8009b 4e71ef1e; do
 	cp "$released/$commit/journal" .local/state/kafops/journal
 	kafops journal --json >journal.json
 	all_values() { jq -nS --slurpfile old "$released/$commit/journal" --slurpfile now journal.json "$1"; }

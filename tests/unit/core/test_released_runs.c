@@ -60,6 +60,7 @@ static void the_runs_are_written_as_they_were_read(void **state)
 	assert_run_is_whole("runs/version-8.json", 0, 2);
 	assert_run_is_whole("runs/version-9.json", 1, 0);
 	assert_run_is_whole("bbf8009b/unfinished.json", 0, 2);
+	assert_run_is_whole("4e71ef1e/unfinished.json", 0, 2);
 }
 
 static void assert_plan_is_whole(const char *name)
@@ -80,6 +81,7 @@ static void the_plans_are_written_as_they_were_read(void **state)
 {
 	assert_plan_is_whole("78d5035/plan.json");
 	assert_plan_is_whole("bbf8009b/plan.json");
+	assert_plan_is_whole("4e71ef1e/plan.json");
 }
 
 static void the_draft_has_its_finding_its_plan_and_its_edit(void **state)

@@ -186,6 +186,28 @@ static void files_of_format_3_open_whole(void **unused)
 	saved_state_fini(&saved);
 }
 
+static void files_of_release_1_3_open_whole(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct saved_state saved = { 0 };
+	struct strbuf text;
+
+	read_sample("4e71ef1e/drain.events", &text);
+	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
+	strbuf_fini(&text);
+	assert_int_equal(rd.n_damaged, 0);
+	assert_string_equal(lines_of(&tl, 1),
+		"move-started run drain-1-20270110-112620: 3 partitions, by sre1\n"
+		"kafops-change run drain-1: The throttle is now 2 MB/s\n"
+		"kafops-change run drain-1: The timetable is Sat-Sun=3MB, in the time zone UTC. "
+		"At other times, the throttle is 2 MB/s\n");
+	read_sample("4e71ef1e/drain.state", &text);
+	assert_true(saved_state_read(&saved, &text, NULL));
+	assert_string_equal(saved_state_find(&saved, SAVED_CONFIG, "orders", -1)->value,
+		"follower.replication.throttled.replicas=0:3\n");
+	saved_state_fini(&saved);
+}
+
 static void assert_shrink_and_expansion(const char *sample)
 {
 	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
@@ -254,6 +276,7 @@ UNIT_MAIN()
 		TEST(files_of_format_1_open_whole),
 		TEST(a_file_of_format_2_opens_whole),
 		TEST(files_of_format_3_open_whole),
+		TEST(files_of_release_1_3_open_whole),
 		TEST(a_file_of_format_4_opens_whole),
 	};
 
