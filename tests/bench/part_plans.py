@@ -27,10 +27,10 @@ def numbers_in_row(console):
     return re.findall(r"\d+", console.shows(CURSOR_ROW)[0])
 
 
-def list_edit(console, keys):
+def list_edit(console):
     """Types a replica list, accepts it, and undoes the edit."""
     before = numbers_in_row(console)
-    times = [rested_ms(console, key) for key in keys + "\x151,2,3\r"]
+    times = [rested_ms(console, key) for key in "e\x151,2,3\r"]
     assert numbers_in_row(console) != before
     undo = rested_ms(console, "u")
     assert numbers_in_row(console) == before
@@ -49,20 +49,16 @@ def matrix_edit(console):
 
 
 def open_list(console):
-    """Returns the key that asks for a row's replicas. Releases up to ec9856a9 open the matrix."""
     console.press(f":plan {PLAN}\r")
     console.wait(r"\b20,\d{3} partitions change")
-    if console.shows(" REPLICAS "):
-        return "e"
-    console.press("m")
-    return "\r"
 
 
 def edits(consoles, rows="20,000 rows"):
-    typing_keys = {console: open_list(console) for console in consoles.values()}
+    for console in consoles.values():
+        open_list(console)
 
     def measure(console):
-        return {"all": list_edit(console, typing_keys[console]),
+        return {"all": list_edit(console),
                 "list": max(rested_ms(console, key) for key in "jjkk"),
                 "matrix": matrix_edit(console)}
 
