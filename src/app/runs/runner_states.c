@@ -25,11 +25,11 @@ static const struct transition_rule hold_rules[] = {
 
 /* A process takes a run only once for each order, also if the next holder fails in the same way. */
 static const struct transition_rule wait_rules[] = {
-	[WAIT_ON_ORDER_GIVEN]  = { IN_ANY,                                 WAIT_FOR_ORDERS },
-	[WAIT_ON_RESUME_ASKED] = { IN_ANY,                                 WAIT_FOR_RUN },
-	[WAIT_ON_RUN_TAKEN]    = { IN(WAIT_FOR_ORDERS) | IN(WAIT_FOR_RUN), WAIT_FOR_SUCCESSOR },
-	[WAIT_ON_RUN_LOST]     = { IN_ANY,                                 WAIT_FOR_SUCCESSOR },
-	[WAIT_ON_END]          = { IN_ANY,                                 WAIT_NONE },
+	[WAIT_ON_ORDER_GIVEN]      = { IN_ANY,                                 WAIT_FOR_ORDERS },
+	[WAIT_ON_RESUME_REQUESTED] = { IN_ANY,                                 WAIT_FOR_RUN },
+	[WAIT_ON_RUN_TAKEN]        = { IN(WAIT_FOR_ORDERS) | IN(WAIT_FOR_RUN), WAIT_FOR_SUCCESSOR },
+	[WAIT_ON_RUN_LOST]         = { IN_ANY,                                 WAIT_FOR_SUCCESSOR },
+	[WAIT_ON_END]              = { IN_ANY,                                 WAIT_NONE },
 };
 /* clang-format on */
 

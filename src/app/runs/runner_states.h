@@ -6,10 +6,10 @@
 /* In each state but the first, the process has the run's lease. */
 enum hold_state {
 	HOLD_NONE,
-	HOLD_FOR_LAUNCH, /* until it hands the run over to a new process */
-	HOLD_READING,    /* it is that new process, and reads the cluster for the first time */
+	HOLD_FOR_LAUNCH, /* until a new process gets the run */
+	HOLD_READING,    /* the new process reads the cluster for the first time */
 	HOLD_DRIVING,
-	HOLD_LEAVING, /* it exits, but its driver still sets a last throttle */
+	HOLD_LEAVING, /* the process exits, but its driver still sets a last throttle */
 	HOLD_FINISHED /* the new process has nothing more to send, and writes the report */
 };
 
@@ -32,17 +32,17 @@ enum hold_reason {
 	HOLD_TO_TAKE_OVER /* from a live process, so the run must go on */
 };
 
-/* What the process expects of the run's holder. */
+/* What this process waits for, while another one holds the run. */
 enum wait_state {
 	WAIT_NONE,
-	WAIT_FOR_ORDERS,   /* that it carries them out. If it can't, this process takes the run */
-	WAIT_FOR_RUN,      /* to resume it, so only a takeover ends the wait */
-	WAIT_FOR_SUCCESSOR /* like WAIT_FOR_ORDERS, but this process has had the run once already */
+	WAIT_FOR_ORDERS,   /* if the holder can't carry them out, this process takes the run */
+	WAIT_FOR_RUN,      /* to resume the run, so only a takeover ends the wait */
+	WAIT_FOR_SUCCESSOR /* for the orders, after this process has had the run once */
 };
 
 enum wait_event {
 	WAIT_ON_ORDER_GIVEN,
-	WAIT_ON_RESUME_ASKED,
+	WAIT_ON_RESUME_REQUESTED,
 	WAIT_ON_RUN_TAKEN,
 	WAIT_ON_RUN_LOST, /* before the process's own orders were in force */
 	WAIT_ON_END       /* with an effect, a refusal or a timeout */

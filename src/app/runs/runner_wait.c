@@ -9,7 +9,7 @@ static void advance(struct holder_wait *wait, enum wait_event event)
 	wait->state = wait_after(wait->state, event);
 }
 
-/* The same, and forgets all else about the wait so far. */
+/* Also forgets the orders and the obstacle of the earlier wait. */
 static void restart(struct holder_wait *wait, enum wait_event event)
 {
 	*wait = (struct holder_wait){ .state = wait_after(wait->state, event) };
@@ -27,7 +27,7 @@ void wait_begin(struct runner *rn, struct run_slot *slot, const struct run_order
 	bool ends_moves =
 		order && (order->verb == ORDER_CANCEL || order->verb == ORDER_CANCEL_FULL);
 
-	advance(wait, order ? WAIT_ON_ORDER_GIVEN : WAIT_ON_RESUME_ASKED);
+	advance(wait, order ? WAIT_ON_ORDER_GIVEN : WAIT_ON_RESUME_REQUESTED);
 	wait->needs_throttles |= changes_rates || (!ends_moves && slot->run->n_rates > 0);
 	wait->is_halting |= order && order_halts_run(order);
 	err_init(&slot->refusal);

@@ -328,11 +328,12 @@ static mono_ms deadline_of(const struct batch_job *job)
 /* Many configs come in hundreds of answers. A survey after each would take most of the time. */
 static void collect_configs(struct batch_job *job, dur_ms survey_time, mono_ms deadline)
 {
-	enum { SLOW_SURVEY_MS = 10, SURVEYS_APART = 4 };
+	enum { SLOW_SURVEY_MS = 10, SURVEYS_APART = 4, LONGEST_MS = 1000 };
 
 	if (survey_time < SLOW_SURVEY_MS || !awaits_configs(job))
 		return;
-	mono_ms until = mono_earliest(batch_deadline(job, SURVEYS_APART * survey_time), deadline);
+	dur_ms pause = dur_sooner(SURVEYS_APART * survey_time, LONGEST_MS);
+	mono_ms until = mono_earliest(batch_deadline(job, pause), deadline);
 
 	while (batch_wait(job, until, -1))
 		continue;
