@@ -455,6 +455,7 @@ libcore_a_SOURCES = \
 	src/core/run/checks/run_layout.c \
 	src/core/run/checks/unmet.c \
 	src/core/run/driver/backlog.c \
+	src/core/run/driver/bookings.c \
 	src/core/run/driver/budget.c \
 	src/core/run/driver/dirs.c \
 	src/core/run/driver/drive.c \

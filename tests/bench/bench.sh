@@ -12,7 +12,7 @@
 . "$(dirname "$0")/../lib/commit.sh"
 
 here=$top_srcdir/tests/bench
-default_parts='console commands shapes planner plans names ssh trips caches clusters zookeeper kraft records run saves drain'
+default_parts='console commands shapes planner plans names ssh trips caches clusters zookeeper kraft records run saves floors drain'
 read -ra parts <<<"${BENCH:-$default_parts}"
 for part in "${parts[@]}"; do
     [[ " $default_parts drains " == *" $part "* ]] ||
@@ -38,6 +38,7 @@ run_part()
     drain) bash "$here/drains.sh" one ;;
     drains) bash "$here/drains.sh" all ;;
     clusters) AGAINST_PROGRAM=$KAFOPS compare clusters none ;; # its limits are multiples of one cluster's figures
+    floors) AGAINST_PROGRAM=$KAFOPS compare floors none ;; # the simulator has the driver of this build
     records) AGAINST_PROGRAM=$KAFOPS compare records none ;; # no release has the command
     *) compare "$1" "$release_commit" ;;
     esac

@@ -12,7 +12,8 @@ tests_bench_mdserve_SOURCES = tests/bench/mdserve.c tests/bench/answers.c tests/
 tests_bench_zkread_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
 
 # After the result's name come the variables that make a run partial.
-bench: all tests/bench/goalbench tests/bench/mdserve tests/bench/zkread tests/bench/zkseed
+bench: all tests/bench/goalbench tests/bench/mdserve tests/bench/zkread tests/bench/zkseed \
+		tests/sim/runs/simruns
 	KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_builddir=$(abs_builddir) \
 		bash $(srcdir)/tests/lib/result.sh bench 'BENCH AGAINST AGAINST_PROGRAM ROUNDS SAVES_ROWS' \
 		bash $(srcdir)/tests/bench/bench.sh

@@ -43,6 +43,7 @@ tests_sim_runs_simruns_SOURCES = \
 	tests/sim/runs/checks.c \
 	tests/sim/runs/configs.c \
 	tests/sim/runs/controller.c \
+	tests/sim/runs/drains.c \
 	tests/sim/runs/facts.c \
 	tests/sim/runs/faults.c \
 	tests/sim/runs/layouts.c \

@@ -197,8 +197,10 @@ static void fetch(struct world *w, int32_t id)
 			n_listed += pt->logs[id].is_listed;
 		}
 	}
-	if (w->now < w->copies_from)
+	if (w->now < w->copies_from && (!w->stalled_target || w->stalled_target == id))
 		return;
+	if (w->copy_speed)
+		quota = MIN(quota, n_listed * w->copy_speed);
 	for (int64_t i = 0; i < n; i++) {
 		if (!copies[i]->logs[id].is_listed)
 			broker_copy(w, copies[i], id, FULL_SPEED / n / TICKS);

@@ -46,7 +46,7 @@ struct sim_part *layout_add(struct world *w, int topic, const char *now, const c
 	return pt;
 }
 
-static void add_brokers(struct world *w, int32_t n, int64_t volume_mb)
+void add_brokers(struct world *w, int32_t n, int64_t volume_mb)
 {
 	w->n_brokers = w->controller = n;
 	w->controller_epoch = 1;
@@ -55,8 +55,7 @@ static void add_brokers(struct world *w, int32_t n, int64_t volume_mb)
 		w->brokers[id].is_running = w->brokers[id].is_registered = true;
 }
 
-/* The run gets the partitions that are added next. A `parallel` of 0 is the default. */
-static struct process *add_run(struct world *w, int64_t throttle_mb, int64_t parallel)
+struct process *add_run(struct world *w, int64_t throttle_mb, int64_t parallel)
 {
 	struct process *pr = &w->processes[w->n_processes++];
 	struct dir_size *size = arena_alloc(w->ar, sizeof(*size));
@@ -335,7 +334,7 @@ void random_accounts(struct world *w)
 /* Drains broker 1. All brokers lead, and all others receive. */
 void wide_drain(struct world *w)
 {
-	add_brokers(w, BROKERS, 100000);
+	add_brokers(w, 8, 100000);
 	add_run(w, 10, RUN_PARALLEL);
 	for (int i = 0; i < 70; i++) {
 		int other = 2 + i % 7, target = 2 + (i + 1 + i / 7 % 6) % 7;
@@ -377,7 +376,7 @@ void drain_of_eight(struct world *w)
 void unequal_targets(struct world *w)
 {
 	add_brokers(w, 3, 10000);
-	add_run(w, 3, 0);
+	add_run(w, 3, 2);
 	layout_add(w, ORDERS, "1", "2", 600);
 	layout_add(w, ORDERS, "1", "3", 300);
 }
@@ -436,6 +435,12 @@ void overshooting_targets(struct world *w)
 	for (int target = 2; target <= 4; target++)
 		layout_add(w, ORDERS, "1", arena_printf(w->ar, "%d", target), 400);
 	w->overshoot_percent = 15;
+}
+
+void overshooting_targets_at_once(struct world *w)
+{
+	overshooting_targets(w);
+	w->processes->settings.plan.parallel = 3;
 }
 
 /* Nearly empty at first. After a stall of 40 s, they hold 30 s of the throttle. */

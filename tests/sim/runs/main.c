@@ -129,6 +129,28 @@ static bool run_seeds(int n, int first, bool is_traced)
 	return !n_failed;
 }
 
+/* Prints the time of each drain, divided by its floor. */
+static bool run_drains(int32_t n_brokers, int n, int first)
+{
+	bool are_ok = true;
+
+	for (int seed = first; seed < first + n; seed++) {
+		struct world *w = world_new((uint64_t)seed, false, is_polled);
+
+		drain_of_an_hour(w, n_brokers);
+		world_run(w);
+		ends_inside_forecast(w);
+		if (w->failure)
+			printf("seed %d: %s\n", seed, w->failure);
+		else
+			printf("%.3f\n",
+				(double)(w->now - w->reached_at[AT_START]) / (double)w->floor_ms);
+		are_ok &= !w->failure;
+		world_free(&w);
+	}
+	return are_ok;
+}
+
 [[noreturn]] static void usage(void)
 {
 	fputs("usage: simruns scenarios ROUNDS         run each scenario at each moment\n"
@@ -136,6 +158,8 @@ static bool run_seeds(int n, int first, bool is_traced)
 	      "       simruns scenario NUMBER VARIANT  trace one of these runs\n"
 	      "       simruns seeds COUNT FIRST        run random simulations\n"
 	      "       simruns seed SEED                trace one of them\n"
+	      "       simruns drains BROKERS COUNT FIRST\n"
+	      "                                        time drains of an hour\n"
 	      "Put `polled` first to give kafops only the brokers' answers.\n",
 		stderr);
 	exit(2);
@@ -169,5 +193,8 @@ int main(int argc, char **argv)
 		return !run_seeds(number_of(argv[2], 1, MOST), number_of(argv[3], 0, MOST), false);
 	if (argc == 3 && str_same(argv[1], "seed"))
 		return !run_seeds(1, number_of(argv[2], 0, MOST), true);
+	if (argc == 5 && str_same(argv[1], "drains"))
+		return !run_drains(number_of(argv[2], 8, BROKERS), number_of(argv[3], 1, MOST),
+			number_of(argv[4], 0, MOST));
 	usage();
 }

@@ -5,6 +5,7 @@
 #include "core/change/intents.h"
 #include "core/change/record.h"
 #include "core/model/model.h"
+#include "core/reassign/forecast.h"
 #include "core/reassign/plan_check.h"
 #include "core/reassign/plan_goal.h"
 #include "tests/sim/runs/world.h"
@@ -220,6 +221,7 @@ static struct run *new_run(struct process *pr)
 		settings.plan.throttle += settings.plan.throttle / 5;
 	if (!plan_check_totals(check).n_errors) {
 		run = run_new(plan, fa.cl, &settings, process_wall(pr->w));
+		pr->forecast_ms = forecast_of(check, pr->w->ar).seconds_max * SECOND;
 		run->user = "oncall";
 		run->host = "ops1";
 	} else {

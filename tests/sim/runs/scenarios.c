@@ -746,5 +746,16 @@ const struct scenario scenarios[] = {
 		.moments = BIT(AT_COPYING) },
 	{ "... nor one during a pause", large_copy, copies_stall_for_long, pauses_for_long,
 		names_no_stall, .moments = BIT(AT_COPYING) },
+
+	{ "a long drain keeps the throttle, and ends inside its forecast", drain_of_minutes,
+		.check = ends_inside_forecast, .moments = ONCE, .more_rounds = 1 },
+	{ "a long drain finishes after a sender dies", drain_of_minutes, source_dies,
+		.moments = BIT(AT_COPYING) },
+	{ "a target on a slow link gets enough copies to use the throttle", drain_on_slow_link,
+		.check = uses_throttle, .moments = ONCE },
+	{ "a stalled target leaves slots for the others", drain_with_stalled_target,
+		.check = ends_other_target_first, .moments = ONCE },
+	{ "with --parallel, a leader keeps the throttle if its targets exceed their shares",
+		overshooting_targets_at_once, .check = uses_throttle, .moments = ONCE },
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -127,7 +127,7 @@ static void check_patience(struct process *pr)
 {
 	const char *blocker = pr->driver ? driver_status(pr->driver)->blocker : NULL;
 
-	if (!pr->is_finished && pr->w->now > pr->w->last_fault_at + PATIENCE)
+	if (!pr->is_finished && pr->w->now > pr->w->last_fault_at + pr->w->floor_ms + PATIENCE)
 		fail(pr->w, "ends: run %d is open an hour after the last fault (%s)", pr->number,
 			blocker ? blocker : "no blocker");
 }

@@ -10,7 +10,7 @@
 #include "core/run/run_saver.h"
 
 /* Brokers and log dirs are numbered from 1, and 0 means none. Times are ms since the start. */
-enum { BROKERS = 8, DIRS = 2, TOPICS = 4, PARTS = 80, PROCESSES = 2, ACTIONS = 64 };
+enum { BROKERS = 30, DIRS = 2, TOPICS = 4, PARTS = 240, PROCESSES = 2, ACTIONS = 64 };
 enum { POLLS_METADATA, POLLS_CONFIGS, POLLS_ENDS, POLLS_FIRSTS, CLUSTER_POLLS };
 enum { TICK = 100, SECOND = 1000, MB = 1000000 };
 enum { FLOOR_RATE = (1 << 20) / 11 }; /* a copy gets one fetch in each quota window */
@@ -158,6 +158,7 @@ struct process {
 	int n_stops;           /* because the throttle didn't hold */
 	struct copied traffic[BROKERS + 1][DIRECTIONS];
 	int64_t last_copy_at;
+	int64_t forecast_ms;        /* its upper end */
 	int64_t stuck_at, alarm_at; /* when it first named a stall, and first needed a person */
 	int64_t due, due_at;        /* the scheduled rate, and when no lower one was pending */
 };
@@ -231,6 +232,7 @@ struct world {
 	bool is_polled;        /* kafops has no ZooKeeper */
 	int overshoot_percent; /* of a follower's rate, as whole fetches cause it */
 	bool has_bursts;       /* listed copies grow as under Kafka's quotas, not evenly */
+	int64_t copy_speed;    /* the most for one copy that grows evenly; 0: no limit */
 	enum defect defect;
 	const char *failure; /* the first; it starts with the name of the check */
 
@@ -244,9 +246,10 @@ struct world {
 	bool is_working_off;            /* requests that have waited for it */
 	struct sim_part *stalled_parts; /* Metadata shows these until stalled_until */
 	int64_t stalled_until;
-	int64_t copies_from; /* no copy between brokers grows before */
-	int64_t skew;        /* of the processes' wall clock */
-	bool hides_rates;    /* as up to Kafka 2.5.0 */
+	int64_t copies_from;    /* no copy between brokers grows before */
+	int32_t stalled_target; /* only its copies wait for copies_from; 0: all do */
+	int64_t skew;           /* of the processes' wall clock */
+	bool hides_rates;       /* as up to Kafka 2.5.0 */
 	bool locks_broker_configs, ignores_rates;
 	struct notice *notices;
 	size_t n_notices, cap_notices;
@@ -266,6 +269,7 @@ struct world {
 	size_t n_actions;
 	int64_t reached_at[MOMENTS]; /* 0: not yet */
 	int use_percent;             /* of the throttle, if the scenario measures that */
+	int64_t floor_ms;            /* of a long drain; see drains.c */
 	int64_t last_fault_at;
 	bool may_fail;        /* a fault may have kept a partition from its target */
 	bool has_two_folders; /* so the runs don't see each other */
@@ -290,7 +294,7 @@ typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
 layout_fn drain_of_eight, drain_of_four, unequal_targets;
 layout_fn leader_drain, short_successor;
-layout_fn short_copies, overshooting_targets, new_leader;
+layout_fn short_copies, overshooting_targets, overshooting_targets_at_once, new_leader;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
 layout_fn two_accounts, two_accounts_with_one_rate, nested_accounts, random_accounts;
@@ -298,8 +302,17 @@ layout_fn mixed_drain, small_copies, small_copies_of_two_runs, small_and_busy;
 layout_fn growing_copies, small_behind_gate, small_and_one_large, runs_in_a_row;
 layout_fn dirs_of_four_brokers;
 layout_fn one_by_one, many_waves, two_targets, timed_copies, polite_copies, polite_copy;
+void add_brokers(struct world *w, int32_t n, int64_t volume_mb);
+/* The run gets the partitions that are added next. A `parallel` of 0 is the default. */
+struct process *add_run(struct world *w, int64_t throttle_mb, int64_t parallel);
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);
+
+/* drains.c */
+layout_fn drain_of_minutes, drain_on_slow_link, drain_with_stalled_target;
+layout_fn ends_other_target_first, ends_inside_forecast;
+/* With three replicas. The seed draws the partitions, and whether the brokers have racks. */
+void drain_of_an_hour(struct world *w, int32_t n_brokers);
 
 /* controller.c; the requests return Kafka's error code. */
 unsigned replicas_mask(const struct replicas *list);

@@ -131,6 +131,8 @@ struct gauge {
 	double excess, excess_over_floor; /* bytes */
 	bool was_paused;                  /* since then; such a time is left out of mean and peak */
 	double lead;                      /* listed bytes ahead of the throttle, at `from` */
+	double shortfall;                 /* seconds by which listed copies are behind their rate */
+	bool is_behind;
 	int64_t excess_bytes, window_bytes; /* copied since there is an excess, and for the peak */
 	dur_ms excess_ms, window_ms;
 	bool is_window_raised; /* it began when the throttle rose */
@@ -154,10 +156,19 @@ struct budget {
 	bool is_saving;         /* for a partition that doesn't fit yet */
 };
 
+/* How long the large copies of a lane need it. See bookings.c. */
+struct booking {
+	mono_ms until;
+	size_t n_large;      /* copies */
+	int64_t remaining;   /* bytes, at the last review */
+	mono_ms reported_at; /* of the oldest size that went into `remaining` */
+};
+
 /* What a broker receives, or what it sends as a leader. The throttle limits each of the two. */
 struct broker_lane {
 	struct lane_work work;
 	struct budget budget;
+	struct booking booking;
 };
 
 struct small_part {
@@ -281,6 +292,7 @@ struct driver {
 	struct run_backlog backlog;
 	struct lane_use *lanes; /* the memory of lanes_of */
 	size_t cap_lanes;
+	size_t slots_per_target;   /* for large partitions with bookings */
 	int n_earned_slots;        /* for small partitions under a throttle */
 	int32_t late_broker;       /* a copy has long waited for its throttle; else BROKER_NONE */
 	mono_ms rates_in_force_at; /* then no target of a listed copy had too high a rate */
@@ -531,6 +543,8 @@ void measure_add_copies(struct driver *dr);
 void measure_retry(struct driver *dr);
 /* Kafka's last fetches have put the broker ahead of the throttle. */
 bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting setting);
+/* The broker's listed copies are slower than the follower rate that the run has given it. */
+bool measure_is_behind(struct driver *dr, int32_t broker);
 /* Why the broker gets no copy in addition to those that are admitted, or NULL. */
 const char *measure_gate(
 	struct driver *dr, int32_t broker, enum throttle_setting setting, size_t n_admitted);

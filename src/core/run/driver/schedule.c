@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Chooses the partitions that move next. Large ones get a share of a broker's rate, and are spread
- * over the disks. Small ones move next to them, as the budget allows.
+ * Chooses the partitions that move next. Under a throttle, large ones take turns on each broker.
+ * Otherwise they are spread over the disks. Small ones move next to them, as the budget allows.
  */
 #include "schedule.h"
 
 #include <stdlib.h>
 
+#include "base/minmax.h"
 #include "core/rates/rates.h"
 
 enum {
-	SCHEDULE_MS = 1000,
 	CHOICE = 256,       /* large candidates beyond the free slots */
 	BLOCKED_MAX = 2000, /* partitions to look past, while others move */
 	SMALL_MAX = 2000,   /* small partitions that move at once */
@@ -28,6 +28,7 @@ struct candidate {
 	struct disk_uses uses;
 	int64_t lane_bytes; /* of its fullest lane */
 	size_t rank;        /* by size */
+	bool has_own_lanes; /* see bookings_spread */
 	bool is_decided;
 };
 
@@ -38,6 +39,7 @@ struct part_choice {
 	int64_t n_free, n_free_small; /* slots */
 	size_t n_blocked;
 	bool is_measuring; /* the writes to some large candidate */
+	bool books_lanes;  /* see bookings.c */
 };
 
 /* ---- the rates of listed copies ---- */
@@ -241,6 +243,11 @@ static const char *why_no_rate(struct driver *dr, const struct task *task)
 	return NULL;
 }
 
+static bool is_booked_up(const struct part_choice *ch, const struct task *task)
+{
+	return ch->books_lanes && !bookings_have_room(ch->dr, task);
+}
+
 static void try_large(struct part_choice *ch, const struct candidate *ca)
 {
 	struct driver *dr = ch->dr;
@@ -248,10 +255,16 @@ static void try_large(struct part_choice *ch, const struct candidate *ca)
 	if (note_gate(ch, load_gate_of_room(dr, ca->uses)) ||
 		note_gate(ch, load_gate_of_excess(dr, ca->uses)))
 		return;
+	if (is_booked_up(ch, ca->task)) {
+		note_wait(ch, "Some partitions wait, because their brokers copy other partitions.");
+		return;
+	}
 	if (note_wait(ch, load_why_busy(dr, ca->uses)) || note_wait(ch, why_no_rate(dr, ca->task)))
 		return;
 	if (awaits_fetcher(ch, ca->task->part) || note_wait(ch, take_shares(ch, ca->task)))
 		return;
+	if (ch->books_lanes)
+		bookings_add(dr, ca->task);
 	start(ch, ca);
 	ch->n_free--;
 }
@@ -265,26 +278,46 @@ static int fuller_lane_first(const void *a, const void *b)
 	return (x->rank > y->rank) - (x->rank < y->rank);
 }
 
-/* Finds up to `most` candidates among the largest partitions, and returns their number. */
-static size_t gather_large(struct part_choice *ch, struct candidate *found, size_t most)
+/* Adds the partition to the `*n` candidates in `found`, unless a gate holds it back. */
+static void gather(
+	struct part_choice *ch, struct run_part *part, struct candidate *found, size_t *n)
 {
 	struct driver *dr = ch->dr;
-	size_t n = 0;
+	struct candidate *ca = &found[*n];
 
-	for (size_t i = 0; i < dr->backlog.n_large && n < most && !has_searched_enough(ch); i++) {
-		struct run_part *part = dr->backlog.large[i];
-		struct candidate *ca = &found[n];
+	if (!drive_is_queued(dr, part) || awaits_fetcher(ch, part) || !make_candidate(ch, part, ca))
+		return;
+	early_election_review(dr, ca->task);
+	struct lane_uses lanes = lanes_of(dr, part, backlog_sender(dr, ca->task), 0);
 
-		if (!drive_is_queued(dr, part) || awaits_fetcher(ch, part) ||
-			!make_candidate(ch, part, ca))
-			continue;
-		early_election_review(dr, ca->task);
-		struct lane_uses lanes = lanes_of(dr, part, backlog_sender(dr, ca->task), 0);
+	ca->lane_bytes = lanes_most_bytes(&lanes);
+	ca->rank = (*n)++;
+	ca->has_own_lanes = ch->books_lanes && bookings_spread(dr, ca->task);
+	/* Brokers report at different times. The first to report must not get all slots. */
+	ch->is_measuring |= writes_of(dr, ca->task) < 0;
+}
 
-		ca->lane_bytes = lanes_most_bytes(&lanes);
-		ca->rank = n++;
-		/* Brokers report at different times. The first to report must not get all slots. */
-		ch->is_measuring |= writes_of(dr, ca->task) < 0;
+/*
+ * Finds up to `most` candidates among the largest partitions. Their lanes may all be booked. So it
+ * then adds smaller partitions whose lanes are free, to a total of 2 * `most`. Returns the total.
+ */
+static size_t gather_large(struct part_choice *ch, struct candidate *found, size_t most)
+{
+	const struct run_backlog *bl = &ch->dr->backlog;
+	size_t n = 0, i = 0;
+
+	while (i < bl->n_large && n < most && !has_searched_enough(ch))
+		gather(ch, bl->large[i++], found, &n);
+	if (!ch->books_lanes)
+		return n;
+	size_t end = MIN(i + BLOCKED_MAX, bl->n_large);
+
+	for (; i < end && n < 2 * most && !has_searched_enough(ch); i++) {
+		struct task task = { .part = bl->large[i] };
+
+		task.pt = part_lookup(ch->dr->cl, &task.part->target);
+		if (task.pt && !is_booked_up(ch, &task))
+			gather(ch, task.part, found, &n);
 	}
 	return n;
 }
@@ -292,21 +325,25 @@ static size_t gather_large(struct part_choice *ch, struct candidate *found, size
 static void choose_large(struct part_choice *ch)
 {
 	struct driver *dr = ch->dr;
-	size_t most = (size_t)ch->n_free + CHOICE;
+	const struct run_settings *settings = &dr->run->settings;
+	bool orders_by_lane = run_throttle_now(dr->run) && !settings->plan.parallel;
+	size_t most = MIN((size_t)ch->n_free + CHOICE, dr->backlog.n_large);
 
-	if (most > dr->backlog.n_large)
-		most = dr->backlog.n_large;
-	struct candidate *found = arena_alloc(dr->scratch, (most + 1) * sizeof(*found));
+	ch->books_lanes = orders_by_lane && !settings->no_wait;
+	if (ch->books_lanes)
+		bookings_review(dr);
+	struct candidate *found = arena_alloc(dr->scratch, (2 * most + 1) * sizeof(*found));
 	size_t n = gather_large(ch, found, most);
 	size_t n_undecided = n;
 
 	schedule_shares(dr, &ch->shares, true);
-	if (ch->shares.throttle && !dr->run->settings.plan.parallel)
+	if (orders_by_lane)
 		qsort(found, n, sizeof(*found), fuller_lane_first);
 	/* Each pass allows more copies per disk. */
 	for (size_t per_disk = 0; n_undecided > 0 && ch->n_free > 0; per_disk += 1 + per_disk / 16)
 		for (struct candidate *ca = found; ca < found + n && ch->n_free > 0; ca++) {
-			if (ca->is_decided || load_busiest(ca->uses) > per_disk)
+			if (ca->is_decided ||
+				(!ca->has_own_lanes && load_busiest(ca->uses) > per_disk))
 				continue;
 			try_large(ch, ca);
 			ca->is_decided = true;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Shared by the scheduler's files: backlog.c, budget.c, load.c and schedule.c. */
+/* Shared by the scheduler's files: backlog.c, bookings.c, budget.c, load.c and schedule.c. */
 #ifndef CORE_RUN_DRIVER_SCHEDULE_H
 #define CORE_RUN_DRIVER_SCHEDULE_H
 
@@ -9,6 +9,7 @@
 
 #define AHEAD_OF_THROTTLE "The copies are ahead of the throttle, so the next partition waits."
 
+enum { SCHEDULE_MS = 1000 };      /* between two choices of partitions */
 enum { UNMEASURED_SECONDS = 60 }; /* a log is assumed to hold so much of its unmeasured writes */
 
 /* A lane that the copies of a partition pass, and their bytes in it. */
@@ -34,6 +35,13 @@ int64_t lanes_most_bytes(const struct lane_uses *lanes);
 int32_t backlog_sender(const struct driver *dr, const struct task *task);
 /* `price` is that of budget_price. */
 bool backlog_is_small(const struct driver *dr, const struct task *task, int64_t price);
+
+/* bookings.c. Call the review before each choice of large partitions. */
+void bookings_review(struct driver *dr);
+/* The partition will have its lanes for itself, so the load of its disks doesn't matter. */
+bool bookings_spread(struct driver *dr, const struct task *task);
+bool bookings_have_room(struct driver *dr, const struct task *task);
+void bookings_add(struct driver *dr, const struct task *task);
 
 /* budget.c. The bytes of one copy if it starts now; -1: the budget can't take the partition. */
 int64_t budget_price(struct driver *dr, const struct task *task);

@@ -218,6 +218,26 @@ static void charge_leader(struct driver *dr, const struct measured_copy *copy, i
 	out->reported = disk_bytes_plus(out->reported, bytes);
 }
 
+/* A broker stays behind until it has made up the shortfall, so a slow link keeps enough copies. */
+static void count_shortfall(struct gauge *ga, int64_t listed, int64_t share, dur_ms time)
+{
+	/* After a burst, Kafka copies nothing for up to one quota window. */
+	enum { BEHIND_SECONDS = 2 * QUOTA_WINDOW_SECONDS };
+	static const double least_use = 0.85; /* Kafka reaches about 90 % of a rate */
+	double seconds = (double)dur_sooner(time, ga->busy_ms) / 1000;
+
+	if (share <= 0)
+		return;
+	ga->shortfall += least_use * seconds - (double)listed / (double)share;
+	if (ga->shortfall <= 0) {
+		ga->shortfall = 0;
+		ga->is_behind = false;
+	} else if (ga->shortfall >= BEHIND_SECONDS) {
+		ga->shortfall = BEHIND_SECONDS;
+		ga->is_behind = true;
+	}
+}
+
 /* The end of a move between log dirs is known only from a report. */
 static bool shows_end(const struct broker *br, const struct measured_copy *copy)
 {
@@ -257,6 +277,8 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 	}
 	if (is_whole && !ga->was_paused)
 		record(dr, rate, ga, bytes, has_more);
+	if (!ga->was_paused && rate->setting == THROTTLE_FOLLOWER_RATE)
+		count_shortfall(ga, listed, drive_broker(dr, br->id)->share, time);
 	ga->was_paused = false;
 	if (is_judged)
 		judge(dr, rate, ga, bytes, listed, time > by_wall ? time : by_wall);
@@ -338,6 +360,11 @@ bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting s
 
 	return throttle > 0 && !dr->accepts_excess && time < QUOTA_WINDOW_MS &&
 		drained(ga->lead, 0, throttle, time) > fetch + throttle * QUOTA_WINDOW_MS / 2000;
+}
+
+bool measure_is_behind(struct driver *dr, int32_t broker)
+{
+	return gauge_of(dr, broker, THROTTLE_FOLLOWER_RATE)->is_behind;
 }
 
 const char *measure_gate(
